@@ -136,7 +136,6 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>   <!-- the tests' waits for other threads and processes -->
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
-    <japicmp.version>0.27.0</japicmp.version>        <!-- compares the public signatures with those of the last release -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version> <!-- native SQLite, which judges what Aurora exports -->
@@ -756,18 +755,6 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${japicmp.version}</version>
-        <exclusions>
-          <!-- Only its XML report needs this. -->
-          <exclusion>
-            <groupId>org.glassfish.jaxb</groupId>
-            <artifactId>jaxb-runtime</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>org.scalatest</groupId>
         <artifactId>scalatest_${scala.binary.version}</artifactId>
         <version>${scalatest.version}</version>
@@ -1086,7 +1073,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Prepares the sources for Javadoc, which leaves out what is marked @InternalApi. -->
+      <!-- Prepares the sources for Javadoc, which leaves out all that is not API. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>${antrun-plugin.version}</version>

@@ -21,11 +21,6 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft-core</artifactId>
     </dependency>
-    <!-- Nothing here calls the store, but this artifact was released with it. -->
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>actors-raft</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-coordination_${scala.binary.version}</artifactId>

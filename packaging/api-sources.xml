@@ -3,19 +3,15 @@
      in internal.txt the files of packages that have nothing else. Single files cannot be left out:
      the Javadoc of Java 17 then fails at a type that is nested in a record. -->
 <project name="api-sources" default="copy">
-  <selector id="for-users">
+  <dirname property="here" file="${ant.file.api-sources}" />
+
+  <selector id="unmarked">
     <and>
       <containsregexp expression="^(@\S+ )*public " />
       <not>
         <containsregexp expression="^@InternalApi" />
       </not>
     </and>
-  </selector>
-
-  <!-- For the same reason these internal records are only hidden: a documented type has members of
-       their nested types. Add one here when Javadoc fails with "unknown element". -->
-  <selector id="record-with-nested-type">
-    <filename regex="/(FolderMerge|RegisteredChain|Rewrite)\.java$" />
   </selector>
 
   <target name="copy">
@@ -30,18 +26,22 @@
         <replaceregex pattern="^( +)@InternalApi" replace="\1/** @hidden */ @InternalApi" />
       </filterchain>
     </copy>
-    <replaceregexp match="^@" replace="/** @hidden */ @" flags="m" encoding="UTF-8">
-      <fileset dir="${to}">
-        <containsregexp expression="^@InternalApi" />
+    <!-- This second copy has the API. Only a package that has a folder in it is documented. -->
+    <copy todir="${to}-public" includeEmptyDirs="false">
+      <fileset dir="${from}" includesfile="${here}/api-packages.txt" erroronmissingdir="false">
+        <selector refid="unmarked" />
+      </fileset>
+    </copy>
+    <replaceregexp match="^(@|public )" replace="/** @hidden */ \1" flags="m" encoding="UTF-8">
+      <fileset dir="${to}" excludes="**/package-info.java">
+        <present targetdir="${to}-public" present="srconly" />
       </fileset>
     </replaceregexp>
-    <!-- Only a package that has a folder in this second copy is documented. -->
-    <copy todir="${to}-public" includeEmptyDirs="false">
+    <!-- For the same reason the packages of these internal records are only hidden: a documented type
+         has members of their nested types. Add one here when Javadoc fails with "unknown element". -->
+    <copy todir="${to}-public">
       <fileset dir="${from}" erroronmissingdir="false">
-        <or>
-          <selector refid="for-users" />
-          <selector refid="record-with-nested-type" />
-        </or>
+        <filename regex="/(FolderMerge|RegisteredChain|Rewrite)\.java$" />
       </fileset>
     </copy>
     <pathconvert property="internal" pathsep="," dirsep="/">

@@ -21,10 +21,11 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft-core</artifactId>
     </dependency>
-    <!-- This artifact was released with the store. The labs replicate it, and some mutants are in it. -->
+    <!-- The labs replicate the store, and some mutants are in it. -->
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -77,6 +77,7 @@
       <outputDirectory>manual</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
         <include>NOTICE</include>
@@ -116,12 +117,12 @@
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/nio/package-info.java</include>
         <include>cluster-app/src/main/java/dev/troupe/app/node/package-info.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/sftp/SftpServer.java</include>
-        <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/example/ReadmeTest.java</include>
         <include>actors-gfs/webhdfs/src/test/resources/contract-not-passed.txt</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/ChunkServer.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/Master.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/MasterActor.java</include>
         <include>actors-mapreduce/sim/src/test/java/dev/troupe/mapreduce/StateDiagramTest.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Coordinator.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/JobState.java</include>

@@ -16,8 +16,13 @@ public class Sql {
             .config("spark.databricks.delta.snapshotPartitions", "1")
             .getOrCreate();
     for (Scanner lines = new Scanner(System.in, "UTF-8"); lines.hasNextLine(); ) {
-      spark.sql(lines.nextLine()).collectAsList();
-      System.out.println("done");
+      try {
+        spark.sql(lines.nextLine()).collectAsList();
+        System.out.println("done");
+      } catch (Exception e) {
+        e.printStackTrace();
+        System.out.println("failed");
+      }
     }
     spark.stop();
   }

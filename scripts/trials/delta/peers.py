@@ -102,12 +102,18 @@ def same(what, found, expected):
 
 
 class Spark:
+    def __init__(self, s3_port=BASE_PORT + 10013):
+        self.s3a = {'endpoint': f'http://127.0.0.1:{s3_port}', 'endpoint.region': 'us-east-1',
+                    'path.style.access': 'true', 'access.key': 'any', 'secret.key': 'any',
+                    'aws.credentials.provider': 'org.apache.hadoop.fs.s3a.SimpleAWSCredentialsProvider'}
+
     def __enter__(self):
         opens = 'java.lang java.lang.invoke java.net java.nio java.util sun.nio.ch sun.util.calendar'
         with open(os.environ['TOOLS'] + '/class-path') as path, open('spark.log', 'w') as log:
             self.process = subprocess.Popen(
                 ['java', '-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dspark.ui.enabled=false',
                  '-Dspark.driver.host=127.0.0.1', '-Dspark.local.dir=' + os.getcwd(),
+                 *(f'-Dspark.hadoop.fs.s3a.{name}={value}' for name, value in self.s3a.items()),
                  *(f'--add-opens=java.base/{name}=ALL-UNNAMED' for name in opens.split()),
                  '-cp', path.read().strip(), HERE + '/Sql.java'],
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True,
@@ -121,10 +127,13 @@ class Spark:
     def table(self, folder):
         return f'delta.`{os.path.abspath(folder)}`'
 
+    def succeeds(self, statement):
+        print(' '.join(statement.split()), file=self.process.stdin, flush=True)
+        return next(line for line in iter(self.process.stdout.readline, None) if line in ('done\n', 'failed\n', '')) == 'done\n'
+
     def sql(self, *statements):
         for statement in statements:
-            print(' '.join(statement.split()), file=self.process.stdin, flush=True)
-            assert 'done\n' in iter(self.process.stdout.readline, ''), (statement, open('spark.log').read()[-9000:])
+            assert self.succeeds(statement), (statement, open('spark.log').read()[-9000:])
 
     def rows(self, source):
         answer = os.path.abspath('answer-%d' % next(numbers))

@@ -3,7 +3,7 @@ import datetime as dt, decimal, functools, glob, json, os, sys, tempfile, thread
 from concurrent.futures import ThreadPoolExecutor
 import polars, pyarrow as pa
 from deltalake import DeltaTable, write_deltalake
-import changed, filters, limits, month, noted, others, peers, public, strain, upkeep, year
+import changed, filters, limits, month, noted, others, peers, public, rules, shared, strain, upkeep, year
 from peers import Spark, convert, opened, put, refused, rows, rows_of_job, same, storage, troupe, write
 
 TOWNS = ['Köln', 'a b+c', '50%/x=y:z', None]
@@ -189,7 +189,8 @@ def seconds(work):
     return '%.2f s' % sorted(times)[1]
 
 
-PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'open': open_,
+PARTS = {'deltalake': deltalake, 'spark': spark, 'ours': ours, 'race': race, 'shared': shared.run,
+         'rules': rules.run, 'open': open_,
          'changed': changed.run, 'filters': filters.run, 'month': month.run, 'others': others.run, 'noted': noted.run,
          'upkeep': upkeep.run, 'year': year.run, 'limits': limits.at_limits, 'large': limits.large, 'full': limits.full_disk,
          'killed': strain.killed, 'no-room': strain.full_disk, 'files': strain.most_files, 'keys': strain.most_keys,

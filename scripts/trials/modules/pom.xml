@@ -72,50 +72,6 @@
       </dependencies>
     </profile>
     <profile>
-      <id>no-store</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.troupe</groupId>
-          <artifactId>actors-mapreduce-cluster</artifactId>
-          <exclusions>
-            <exclusion>
-              <groupId>dev.troupe</groupId>
-              <artifactId>actors-raft</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.troupe</groupId>
-          <artifactId>actors-frangipani-cluster</artifactId>
-          <exclusions>
-            <exclusion>
-              <groupId>dev.troupe</groupId>
-              <artifactId>actors-raft</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.troupe</groupId>
-          <artifactId>actors-2pc</artifactId>
-          <exclusions>
-            <exclusion>
-              <groupId>dev.troupe</groupId>
-              <artifactId>actors-raft</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>passed-on</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.troupe</groupId>
-          <artifactId>actors-cluster</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <id>store</id>
       <dependencies>
         <dependency>

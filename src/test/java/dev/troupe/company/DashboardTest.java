@@ -45,7 +45,7 @@ class DashboardTest {
     matches("(?m)^\\| `(\\w+)` \\|([^|]*)", page)
         .forEach(row -> meters.put(row.group(1), found("(\\w+)", row.group(2))));
     try (NodeMetrics ofJvm = new NodeMetrics()) {
-      matches("(?m)^(\\w+)(.*)", ofJvm.text(List.of()))
+      matches("(?m)^(\\w+)(.*)", ofJvm.text(List.of(), Map.of()))
           .forEach(line -> meters.put(line.group(1), found("(\\w+)=\"", line.group(2))));
     }
     return meters;

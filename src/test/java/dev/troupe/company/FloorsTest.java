@@ -37,7 +37,6 @@ import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -160,9 +159,9 @@ class FloorsTest {
 
   @Test
   void theRolesOfGfsSpeakOnlyByMessages() {
-    var master = role("gfs", "master", "Master|MasterState");
+    var master = role("gfs", "master", "Master");
     var chunkserver = role("gfs", "chunkserver", "ChunkServer");
-    var client = role("gfs", "client", "GfsClient|Gfs");
+    var client = role("gfs", "client", "Gfs|ConnectedGfs|NamespaceCalls|Concatenation");
     var roles = master.or(chunkserver).or(client);
     keepApart(master, chunkserver.or(client));
     keepApart(chunkserver, master.or(client));
@@ -204,17 +203,8 @@ class FloorsTest {
 
   /** Packages can form a cycle although their files do not, so they have rules of their own. */
   @Test
-  void filesFormOnlyTheCirclesThatAReleaseForces() throws IOException {
-    assertThat(Circles.among(ProjectFiles.all()))
-        .as("files that import each other; untie a new circle, and strike an untied one here")
-        .containsExactlyInAnyOrder(
-            // The interface has the factory Gfs.connect, which makes its implementation.
-            Set.of("gfs.Gfs", "gfs.client.ConnectedGfs"),
-            // GfsClient.create starts the parts, which take the nested, sealed GfsClient.Command.
-            Set.of("gfs.GfsClient", "gfs.client.Commands", "gfs.client.Dispatcher"),
-            // The constructor JobStarted(String, int, RegisteredChain.Driver) names the chain,
-            // and the registry's snapshots store a chain with its MapReduceEvent.JobAccepted.
-            Set.of("mapreduce.MapReduceEvent", "mapreduce.chain.RegisteredChain"));
+  void filesFormNoCircle() throws IOException {
+    assertThat(Circles.among(ProjectFiles.all())).as("files that import each other").isEmpty();
   }
 
   @Test
@@ -275,8 +265,6 @@ class FloorsTest {
     for (Path file : files) {
       assertThat(Files.readAllLines(file))
           .as(file.toString())
-          // The released API has a constant of this name in NodePort and in RoleVoters.
-          .filteredOn(line -> !line.matches("  ZOOKEEPER,|.* RoleVoters ZOOKEEPER = .*"))
           .filteredOn(name.asPredicate())
           .isEmpty();
     }
@@ -291,7 +279,7 @@ class FloorsTest {
     formNoCycle("dev.troupe.app.(\\w+\\.cli\\b|backup\\.services|ops\\.admin|\\w+).*");
   }
 
-  /** Released types keep the packages {@code node} and {@code ops} both above and below these. */
+  /** The packages {@code node} and {@code ops} have both what these parts share and their users. */
   @Test
   void partsOfTheNodeAndOfOpsFormNoCycle() {
     formNoCycle("dev.troupe.app.((?:node|ops)\\.\\w+)");

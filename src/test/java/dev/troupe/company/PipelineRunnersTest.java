@@ -46,7 +46,6 @@ class PipelineRunnersTest {
         }
         public Output define(Inputs in) {
           millis = in.parameters().get("millis", 0);
-          var unused = in.lines().distinct();
           return in.lines().join(in.lines(), line -> 1, line -> 1, this::slowly).write(OutputKind.TEXT);
         }
       }
@@ -129,7 +128,7 @@ class PipelineRunnersTest {
   }
 
   @Test
-  void aDriverPassesOnFieldsAndWarningsAndSlowRowsAreProgress() throws IOException {
+  void aDriverPassesOnFieldsAndSlowRowsAreProgress() throws IOException {
     String source = Files.writeString(folder.resolve("Slow.java"), SLOW).toString();
     Files.writeString(folder.resolve("lines"), "a\n".repeat(7));
     TestCluster node = NODE.get().cluster;
@@ -149,8 +148,6 @@ class PipelineRunnersTest {
                 "/slow/out")
             .expect(0);
 
-    String warning = "warning: Slow.java:11: this table does not reach the output";
-    assertThat(ended.err()).containsOnlyOnce(warning);
-    assertThat(ended.out()).contains(warning, "49  stage 1 rows out");
+    assertThat(ended.out()).contains("49  stage 1 rows out");
   }
 }

@@ -3,7 +3,6 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.BuildInfo;
 import java.time.Instant;
 import java.util.Set;
@@ -57,9 +56,8 @@ final class StatusContract {
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();
     assertThat(node.path("groups").isArray()).as("groups of %s", node).isTrue();
     assertThat(node.path("services").isObject()).as("services of %s", node).isTrue();
-    // Only a node that runs the store tells that port.
     assertKeys(
-        node.path("ports").<ObjectNode>deepCopy().without("sentinel"),
+        node.path("ports"),
         "redis",
         "http",
         "cluster",
@@ -70,7 +68,9 @@ final class StatusContract {
         "webhdfs",
         "memcached",
         "sql",
-        "hrana");
+        "hrana",
+        "s3",
+        "sentinel");
     assertThat(node.path("ports")).allMatch(JsonNode::isInt);
   }
 

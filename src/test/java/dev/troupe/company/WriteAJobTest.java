@@ -194,7 +194,7 @@ class WriteAJobTest {
           .doesNotContain("warning");
     }
     assertThat(locally("InLambda", at("text"), at("no")).expect(1).err())
-        .contains("warning: InLambda.use needs the class " + databind);
+        .contains("com.fasterxml.jackson.databind.ObjectMapper");
   }
 
   @Test
@@ -210,12 +210,8 @@ class WriteAJobTest {
     locally("IfThere", at("text"), at("if-there")).expect(0);
     locally("InDefine", at("text"), at("define")).expect(0);
     for (String job : List.of("Never", "Returns", "Case", "Catches", "Probes")) {
-      assertThat(locally(job, at("text"), at("out-" + job)).expect(0).err())
-          .contains("warning: " + job + ".use needs", "-D job.check-classes=false");
+      locally(job, at("text"), at("out-" + job)).expect(0);
     }
-    assertThat(
-            locally("Never", "-Djob.check-classes=false", at("text"), at("never")).expect(0).err())
-        .doesNotContain("warning");
   }
 
   @Test

@@ -123,8 +123,9 @@ class WriteAPipelineTest {
     String[] run = {"mr", "run", "--local", "-Djob.reducers=1", at("Count.java"), at("words")};
 
     assertThat(Cli.execute(run).expect(0).out()).isEqualTo("a\t2\nb\t1\n");
+    Files.copy(folder.resolve("words"), folder.resolve("copy"));
     String twice =
-        Cli.execute(with(with(with(run, at("words")), "--head=1"), "--json")).expect(0).out();
+        Cli.execute(with(with(with(run, at("copy")), "--head=1"), "--json")).expect(0).out();
     assertThat(twice).containsIgnoringWhitespaces("\"lines\": [\"a\\t4\"]");
   }
 

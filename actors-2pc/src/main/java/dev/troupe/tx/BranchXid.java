@@ -16,12 +16,11 @@ import javax.transaction.xa.Xid;
  */
 record BranchXid(long mark, TxId id, String site) implements Xid {
 
-  /** The form of release 0.2, whose global id is the transaction alone. */
+  /** Of a branch that names no coordinator: its global id is the transaction alone. */
   static final long UNMARKED = 0;
 
   private static final int UNMARKED_FORMAT = 0x54727832;
 
-  /** A format of its own, so that a process of that release leaves these branches alone. */
   private static final int MARKED_FORMAT = 0x54727833;
 
   /** Empty for a branch of another site, or of another kind of transaction manager. */

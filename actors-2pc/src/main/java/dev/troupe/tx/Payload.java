@@ -14,7 +14,7 @@ import org.apache.pekko.serialization.Serializers;
 /**
  * An object of the application, as the serializer that it has bound in Pekko writes it.
  *
- * @param sums its {@link FieldSums}; empty before format 6
+ * @param sums its {@link FieldSums}; empty if it was stored without them
  */
 @Growing
 record Payload(int serializer, String manifest, byte[] bytes, Map<String, Long> sums)

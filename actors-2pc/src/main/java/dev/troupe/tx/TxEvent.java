@@ -46,10 +46,7 @@ sealed interface TxEvent extends KryoMessage {
   /** All heuristic outcomes of one transaction, before a Forget leaves; none after a dismissal. */
   record Heuristics(TxId id, List<HeuristicOutcome> outcomes) implements KryoMessage {
 
-    /**
-     * In the end of a transaction that never was. A group's member of release 0.2 can replay that,
-     * and would fail on an event of a new class.
-     */
+    /** Journals hold it in the end of a transaction that never was. */
     TxEvent asEvent() {
       return new Forgotten(new TxId(0, 0, 0), this);
     }

@@ -2,8 +2,10 @@ package dev.troupe.tx;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of messages and events, each for life. */
+@InternalApi
 public final class TxKryo implements KryoModule {
   @Override
   public int firstId() {

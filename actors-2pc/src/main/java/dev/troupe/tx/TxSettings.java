@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.tx}; reference.conf explains each key. */
+@InternalApi
 public record TxSettings(
     Concurrency concurrency,
     Deadlocks deadlocks,

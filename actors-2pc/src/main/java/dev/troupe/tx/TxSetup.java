@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * All of the world that a site or client is given.
@@ -17,11 +18,15 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param coordinator the same for all that share a participant, as it orders their transactions
  */
 public record TxSetup(
-    TxSettings settings,
+    @InternalApi TxSettings settings,
     Network network,
     NodeClock clock,
     RandomGenerator random,
     Site coordinator) {
+
+  /** For simulations; an application calls {@link #of}. */
+  @InternalApi
+  public TxSetup {}
 
   /** With the system's settings, and the machine's clocks. */
   public static TxSetup of(ActorSystem<?> system, Network network, Site coordinator) {

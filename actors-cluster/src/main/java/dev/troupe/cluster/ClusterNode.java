@@ -18,12 +18,9 @@ import dev.troupe.replicated.ReplicatedSettings;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -279,16 +276,10 @@ public final class ClusterNode implements Extension {
     return version.refusal(needed, feature);
   }
 
-  /** Adds a way to tell by its roles that a node runs a release before 0.5. */
+  /** The cluster's version, as far as this node knows. */
   @InternalApi
-  public void refuseMixIf(Predicate<Set<String>> isTooOld) {
-    version.refuseMixIf(
-        address ->
-            CompletableFuture.completedFuture(
-                directory().nodes().values().stream()
-                    .anyMatch(
-                        it ->
-                            it.system().toString().equals(address) && isTooOld.test(it.roles()))));
+  public int clusterVersion() {
+    return version.current();
   }
 
   private void expel(String address) {

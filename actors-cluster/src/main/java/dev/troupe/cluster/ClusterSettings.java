@@ -2,6 +2,7 @@ package dev.troupe.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.cluster.migration.EarlierFolder;
 import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
 import dev.troupe.raft.settings.ApplicationSettings;
@@ -128,14 +129,11 @@ public record ClusterSettings(
         .withLateMember(system);
   }
 
-  /**
-   * A founder's folder of release 0.3 has its groups already, so its voters are no mere proposal.
-   */
+  /** The voters that the cluster has decided on, as far as the folder knows. */
   private static Optional<KnownVoters> decided(Optional<NodeIdentity> kept, boolean joins) {
-    Optional<KnownVoters> ofRelease =
-        kept.filter(it -> !joins && it.voters().containsKey(it.name()))
-            .map(it -> new KnownVoters(1, it.voters(), Set.of()));
-    return kept.flatMap(NodeIdentity::known).or(() -> ofRelease).filter(it -> it.epoch() > 0);
+    return kept.flatMap(
+            it -> it.known().or(() -> EarlierFolder.knownVoters(it.name(), it.voters(), joins)))
+        .filter(it -> it.epoch() > 0);
   }
 
   /**

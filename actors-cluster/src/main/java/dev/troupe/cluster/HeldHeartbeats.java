@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 /**
  * Holds a voter's heartbeats back until Raft's next beat, so that a peer gets one envelope for all
- * systems. Raft's part joins it only for a peer that has lately offered to take it: an earlier
- * release cannot, nor can a node that is still starting.
+ * systems. Raft's part joins it only for a peer that has lately offered to take it: a node that is
+ * still starting cannot.
  */
 final class HeldHeartbeats implements NodeBeat.Sharer {
 

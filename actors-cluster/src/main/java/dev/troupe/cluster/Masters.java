@@ -44,11 +44,6 @@ public interface Masters {
   /** The node that has the role's participant now, where known. */
   Optional<String> node(String role);
 
-  /** Always true: no voter of a release before 0.5 takes part in this node's cluster. */
-  default boolean areVotersUpgraded() {
-    return true;
-  }
-
   /** The nodes that read the participants' journal and may take over; known only where they run. */
   @InternalApi
   default Set<String> candidates() {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * change of its address; and the voters outlast a change of the seed nodes.
  *
  * @param voters by the settings
- * @param known by the cluster; empty in a folder of 08f2418d
+ * @param known by the cluster; empty if the file notes none
  */
 record NodeIdentity(String name, SortedMap<String, String> voters, Optional<KnownVoters> known) {
   private static final String FILE = "identity.json";

@@ -86,10 +86,9 @@ interface CraqMessage extends KryoMessage {
    *
    * @param last the last confirmed write
    * @param lacking the serial of a poll that has shown lost writes, or 0
-   * @param upgraded always true, or release 0.5 would send no {@link Offer} and no {@link Batch}
    */
   @Growing
-  record Ack(long epoch, long last, long durable, long committed, long lacking, boolean upgraded)
+  record Ack(long epoch, long last, long durable, long committed, long lacking)
       implements ToMember {}
 
   /** To the tail: CRAQ's version query (§2.3). */

@@ -53,7 +53,7 @@ abstract class Journal extends AbstractPersistentActor {
    *
    * @param cluster 0 until it has learnt of chains
    * @param version of the newest configuration with chains that it has seen
-   * @param configuration that one, unless an earlier release has stored this
+   * @param configuration that one; empty if the store has kept only its version
    */
   @Growing
   record Identity(long storage, long cluster, long version, Optional<Configuration> configuration)

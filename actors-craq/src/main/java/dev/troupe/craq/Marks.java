@@ -4,7 +4,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps an item's two marks for recaching in the highest bits of its token. So they are stored,
- * forwarded and compared with the token, also by a release that does not know them.
+ * forwarded and compared with the token.
  */
 @InternalApi
 public final class Marks {

@@ -72,7 +72,7 @@ final class Predecessor {
     log.confirm(batch.get(batch.size() - 1).number());
   }
 
-  /** No offer passes a node that drops terms, so behind such a node the number is enough. */
+  /** A write without a term was never offered, so its number is enough. */
   private boolean holds(long number, long term) {
     return number <= log.confirmed()
         || (number <= log.last() && (term == 0 || term == log.termAt(number)));
@@ -84,13 +84,6 @@ final class Predecessor {
 
   private void send(long lacking) {
     member.send(
-        node,
-        new Ack(
-            member.epoch(),
-            log.confirmed(),
-            log.stable(),
-            log.committed(),
-            lacking,
-            /* upgraded= */ true));
+        node, new Ack(member.epoch(), log.confirmed(), log.stable(), log.committed(), lacking));
   }
 }

@@ -66,9 +66,7 @@ final class Tail extends Member {
     }
   }
 
-  /**
-   * Any write that passes the chain ends the doubt, and heads of all releases make one of a read.
-   */
+  /** Any write that passes the chain ends the doubt, and the head makes one of a read. */
   @Override
   void onTick() {
     if (log.isInDoubt()) {

@@ -17,7 +17,7 @@ import java.util.List;
  * @param clears whether all keys are deleted
  * @param totals of the chain after this write
  * @param term drawn by the head, which uses no number twice in one term. Two logs that agree in a
- *     write's term are equal up to that write. 0 if release 0.3 has stored it.
+ *     write's term are equal up to that write. 0 if it was stored without one.
  */
 @Growing
 record Write(

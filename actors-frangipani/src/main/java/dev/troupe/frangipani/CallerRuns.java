@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -14,6 +15,7 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
  * The executor of workstations. A thread that is about to wait for its call runs the actor's
  * mailbox itself if the actor is idle. Pekko still lets one thread at a time into the actor.
  */
+@InternalApi
 public final class CallerRuns extends ExecutorServiceConfigurator {
   private static final class Offer {
     boolean open;

@@ -26,35 +26,4 @@ public record FileStatus(
     Instant accessed,
     Instant changed,
     int device,
-    long allocated) {
-  /** Describes a file that is no device and has no holes. */
-  public FileStatus(
-      long inode,
-      long generation,
-      FileKind kind,
-      int links,
-      long size,
-      int mode,
-      int uid,
-      int gid,
-      Instant created,
-      Instant modified,
-      Instant accessed,
-      Instant changed) {
-    this(
-        inode,
-        generation,
-        kind,
-        links,
-        size,
-        mode,
-        uid,
-        gid,
-        created,
-        modified,
-        accessed,
-        changed,
-        0,
-        size);
-  }
-}
+    long allocated) {}

@@ -6,7 +6,7 @@ import dev.troupe.frangipani.lock.Mode;
 /**
  * Keeps a checker away from metadata of a later format than its own, which it would blank as
  * damaged. The mark is the disk's last inode: a file without a name, whose count of buckets is the
- * negated highest format. Checkers that know only format 1 fail on that count, before any repair.
+ * negated highest format. A checker that knows no mark fails on that count, before any repair.
  */
 final class FormatMark {
   static final long INODE = Layout.INODES - 1;

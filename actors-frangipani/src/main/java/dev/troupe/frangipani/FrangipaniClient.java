@@ -113,6 +113,7 @@ public final class FrangipaniClient {
   }
 
   /** On a member of a cluster, which tells it on whom to call. */
+  @InternalApi
   public static FrangipaniClient mount(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, Hints hints) {
     String folder = settings.workstation().rescueFolder();
@@ -349,6 +350,7 @@ public final class FrangipaniClient {
   }
 
   /** Petal's servers, partitions and snapshots. */
+  @InternalApi
   public CompletionStage<PetalMap> map() {
     return withLatestMap("map", (mount, call) -> call.succeed(mount.petal.map()));
   }

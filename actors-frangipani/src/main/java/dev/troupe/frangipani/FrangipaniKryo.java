@@ -20,8 +20,10 @@ import dev.troupe.frangipani.petal.Snapshots;
 import dev.troupe.frangipani.petal.Version;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of messages and events, each for life. */
+@InternalApi
 public final class FrangipaniKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -160,10 +160,7 @@ final class Inode extends Metadata {
     writeOptional(out);
   }
 
-  /**
-   * Holes need no later format. An older workstation reads past them, and drops them when it
-   * changes the file, as it must.
-   */
+  /** Holes are only a hint, so they need no {@link #EXTENDED} format. */
   private void writeOptional(DataOutputStream out) throws IOException {
     if (device != 0) {
       out.writeByte(DEVICE);

@@ -40,11 +40,6 @@ record LogRecord(
   private static final int PAYLOAD = Blocks.SIZE - HEADER;
   private static final int CUT_BYTES = 20;
 
-  /** Of metadata alone. */
-  LogRecord(long lease, long sequence, List<Put> metadata, List<Cut> cuts, List<Long> orphans) {
-    this(lease, sequence, metadata, cuts, orphans, List.of(), Optional.empty());
-  }
-
   List<Put> blocks(int slot) {
     byte[] body = body();
     int parts = (body.length + PAYLOAD - 1) / PAYLOAD;
@@ -65,7 +60,7 @@ record LogRecord(
     return blocks;
   }
 
-  /** The last two lists are optional: a reader that does not know them stops before them. */
+  /** The last two lists are left out where the record needs neither. */
   private byte[] body() {
     ByteBuffer out =
         ByteBuffer.allocate(
@@ -158,7 +153,8 @@ record LogRecord(
             .mapToObj(metadata::get)
             .toList();
     if (undo.isPresent() && due.size() == metadata.size()) {
-      return new LogRecord(lease, sequence, List.of(), undo.get(), orphans);
+      return new LogRecord(
+          lease, sequence, List.of(), undo.get(), orphans, List.of(), Optional.empty());
     }
     Set<Long> blocks = due.stream().map(Put::block).collect(Collectors.toSet());
     return new LogRecord(

@@ -16,10 +16,7 @@ import java.nio.ByteBuffer;
 abstract sealed class Metadata implements Content permits Inode, Bucket, Segment {
   static final int PLAIN = 1;
 
-  /**
-   * The format of a block with a special file, extended attributes or a name that is not UTF-8. An
-   * older workstation refuses it, and goes on using all other blocks.
-   */
+  /** The format of a block with a special file, extended attributes or a name that is not UTF-8. */
   static final int EXTENDED = 2;
 
   final long block;

@@ -108,7 +108,7 @@ final class SnapshotMount extends Mount {
   @Override
   void toLockServer(Step step) {
     if (step instanceof LockMessage.Request request) {
-      later(() -> clerk.onStep(new Grant(request.lock(), request.mode(), false)));
+      later(() -> clerk.onStep(new Grant(request.lock(), request.mode(), false, List.of())));
     }
   }
 
@@ -139,6 +139,6 @@ final class SnapshotMount extends Mount {
 
   @Override
   WorkstationStatus status() {
-    return new WorkstationStatus(0, usable, clerk.size(), cache.bytes(), 0, 0);
+    return new WorkstationStatus(0, usable, clerk.size(), cache.bytes(), 0, 0, "");
   }
 }

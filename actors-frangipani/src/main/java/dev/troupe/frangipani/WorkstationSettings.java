@@ -14,26 +14,6 @@ public record WorkstationSettings(
     boolean syncClose,
     String rescueFolder) {
 
-  /** With the defaults of {@code close-behind}, {@code sync-close} and {@code rescue-folder}. */
-  public WorkstationSettings(
-      long cache,
-      int maxLocks,
-      Duration writeBehind,
-      Duration timeLimit,
-      int maxCalls,
-      Duration exitGrace) {
-    this(
-        cache,
-        maxLocks,
-        writeBehind,
-        timeLimit,
-        maxCalls,
-        exitGrace,
-        Duration.ofMillis(200),
-        false,
-        "");
-  }
-
   /** What one workstation may take of the heap. */
   public long heapBytes() {
     return cache + 400L * maxLocks;

@@ -15,10 +15,4 @@ public record WorkstationStatus(
     long cachedBytes,
     long dirtyBytes,
     long writeBacks,
-    String lostChanges) {
-  /** Without lost changes. */
-  public WorkstationStatus(
-      long lease, boolean usable, int locks, long cachedBytes, long dirtyBytes, long writeBacks) {
-    this(lease, usable, locks, cachedBytes, dirtyBytes, writeBacks, "");
-  }
-}
+    String lostChanges) {}

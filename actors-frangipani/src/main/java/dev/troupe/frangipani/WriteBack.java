@@ -208,9 +208,9 @@ final class WriteBack {
   }
 
   /**
-   * The record counts at once. Its data go in place before a sync ends, since a recoverer of
-   * release 0.2 reads no data. That one repeats a cut until the inode is in place, so an inode with
-   * a cut and data must follow. Otherwise a sync waits neither for cuts nor for metadata.
+   * The record counts at once. Its data go in place before a sync ends, since the cache may drop
+   * them from then on. A replay repeats a cut until the inode is in place, so an inode with a cut
+   * and data follows them. Otherwise a sync waits neither for cuts nor for metadata.
    */
   private void writeFew(Cache.Dirty dirty, boolean all) {
     List<Cut> earlier = deferred.takeBefore(dirty.metadata());

@@ -6,6 +6,7 @@ import dev.troupe.frangipani.petal.Put;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Petal writes each block whole, so a crash leaves any subset of a log record's blocks. */
@@ -14,7 +15,8 @@ class LogHolesTest {
 
   private static List<byte[]> blocks(long lease, long sequence) {
     List<Put> metadata = Collections.nCopies(BLOCKS, new Put(1, new byte[50_000]));
-    return new LogRecord(lease, sequence, metadata, List.of(), List.of())
+    return new LogRecord(
+            lease, sequence, metadata, List.of(), List.of(), List.of(), Optional.empty())
         .blocks(0).stream().map(Put::bytes).toList();
   }
 

@@ -45,7 +45,14 @@ class StoredFormsTest {
             .map(block -> new Put(block.block, block.encode()))
             .toList();
     Put log =
-        new LogRecord(1, 3, blocks, List.of(Layout.cut(9, 70_000, 200_000)), List.of(9L))
+        new LogRecord(
+                1,
+                3,
+                blocks,
+                List.of(Layout.cut(9, 70_000, 200_000)),
+                List.of(9L),
+                List.of(),
+                Optional.empty())
             .blocks(5)
             .get(0);
     PetalMap map =
@@ -61,7 +68,8 @@ class StoredFormsTest {
   @Test
   void dataAndUndoFollowTheOtherListsOfARecord() {
     List<Cut> cuts = List.of(Layout.cut(9, 70_000, 200_000));
-    LogRecord plain = new LogRecord(1, 3, List.of(), cuts, List.of(9L));
+    LogRecord plain =
+        new LogRecord(1, 3, List.of(), cuts, List.of(9L), List.of(), Optional.empty());
     List<Put> data = List.of(new Put(Layout.data(9, 0), new byte[] {7}));
     LogRecord full = new LogRecord(1, 3, List.of(), cuts, List.of(9L), data, Optional.of(cuts));
     byte[] head = plain.blocks(5).get(0).bytes();

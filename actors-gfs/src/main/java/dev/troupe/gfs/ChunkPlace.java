@@ -20,6 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
  *     them
  * @param packed the part of the chunk that a small file has; null if it has the whole
  */
+@InternalApi
 @Growing
 public record ChunkPlace(
     int index,
@@ -32,22 +33,5 @@ public record ChunkPlace(
     implements KryoMessage {
 
   /** Only GFS itself knows packs. */
-  @InternalApi
   public ChunkPlace {}
-
-  /** Of a file with chunks of its own. */
-  public ChunkPlace(
-      int index,
-      long handle,
-      long version,
-      List<Address> replicas,
-      boolean lost,
-      List<String> lastOn) {
-    this(index, handle, version, replicas, lost, lastOn, null);
-  }
-
-  /** Of a chunk that is not lost. */
-  public ChunkPlace(int index, long handle, long version, List<Address> replicas) {
-    this(index, handle, version, replicas, false, List.of());
-  }
 }

@@ -2,7 +2,6 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.disk.JournalLimits;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
@@ -100,30 +99,6 @@ public record ChunkServerSettings(
     }
   }
 
-  /** With the disks as {@code reference.conf} has them. */
-  public ChunkServerSettings(
-      boolean sync,
-      Duration heartbeat,
-      String rack,
-      long memory,
-      long keptFree,
-      int openFiles,
-      Duration dataKept,
-      Duration repeatAfter,
-      Duration secondaryTimeout) {
-    this(
-        sync,
-        heartbeat,
-        rack,
-        memory,
-        keptFree,
-        openFiles,
-        dataKept,
-        repeatAfter,
-        secondaryTimeout,
-        Storage.of(ConfigFactory.defaultReference(ChunkServerSettings.class.getClassLoader())));
-  }
-
   /** Room for some pieces under way; with less a single client would be refused. */
   private static final long LEAST_MEMORY = 8L * GfsLimits.PIECE;
 
@@ -154,20 +129,5 @@ public record ChunkServerSettings(
         repeat,
         timeout,
         Storage.of(application));
-  }
-
-  /** The same with another bound on memory. */
-  public ChunkServerSettings withMemory(long bytes) {
-    return new ChunkServerSettings(
-        sync,
-        heartbeat,
-        rack,
-        Math.max(LEAST_MEMORY, bytes),
-        keptFree,
-        openFiles,
-        dataKept,
-        repeatAfter,
-        secondaryTimeout,
-        storage);
   }
 }

@@ -67,43 +67,13 @@ public record ChunkServerStatus(
     private static final Scrubbing NONE = new Scrubbing(0, 0, 0, 0);
   }
 
-  /** Without disks and scrubbing. */
-  public ChunkServerStatus(
-      String state,
-      String master,
-      int replicas,
-      int damaged,
-      long usedBytes,
-      long freeBytes,
-      long bufferedBytes,
-      int leases,
-      long reads,
-      long readBytes,
-      long writes,
-      long writtenBytes) {
-    this(
-        state,
-        master,
-        replicas,
-        damaged,
-        usedBytes,
-        freeBytes,
-        bufferedBytes,
-        leases,
-        reads,
-        readBytes,
-        writes,
-        writtenBytes,
-        List.of(),
-        Scrubbing.NONE);
-  }
-
   /** The state while its folder as a whole cannot be read. */
   @InternalApi public static final String WITHOUT_FOLDER = "unable to read its folder";
 
   /** Before it has looked at its disk. */
   public static final ChunkServerStatus STARTING =
-      new ChunkServerStatus("starting", "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+      new ChunkServerStatus(
+          "starting", "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), Scrubbing.NONE);
 
   @InternalApi
   public static ChunkServerStatus withoutFolder(List<Disk> disks) {

@@ -26,60 +26,6 @@ public record ClientSettings(
     boolean localReads,
     int packedBytes) {
 
-  /** Of a client that gives each file chunks of its own. */
-  public ClientSettings(
-      Duration timeLimit,
-      Duration masterWait,
-      Duration serverWait,
-      Duration pause,
-      int readAhead,
-      int writeWindow,
-      int cachedPlaces,
-      Duration renewDraft,
-      long appendQueueBytes,
-      Duration appendIdle,
-      boolean localReads) {
-    this(
-        timeLimit,
-        masterWait,
-        serverWait,
-        pause,
-        readAhead,
-        writeWindow,
-        cachedPlaces,
-        renewDraft,
-        appendQueueBytes,
-        appendIdle,
-        localReads,
-        0);
-  }
-
-  /** With local reads. */
-  public ClientSettings(
-      Duration timeLimit,
-      Duration masterWait,
-      Duration serverWait,
-      Duration pause,
-      int readAhead,
-      int writeWindow,
-      int cachedPlaces,
-      Duration renewDraft,
-      long appendQueueBytes,
-      Duration appendIdle) {
-    this(
-        timeLimit,
-        masterWait,
-        serverWait,
-        pause,
-        readAhead,
-        writeWindow,
-        cachedPlaces,
-        renewDraft,
-        appendQueueBytes,
-        appendIdle,
-        true);
-  }
-
   /**
    * Reads an application's configuration.
    *

@@ -15,13 +15,8 @@ import java.util.List;
 public record FileChunk(
     int index, long offset, long length, List<String> nodes, String handle, long start) {
 
-  /** Of a part that has its chunk alone. */
-  public FileChunk(int index, long offset, long length, List<String> nodes, String handle) {
-    this(index, offset, length, nodes, handle, 0);
-  }
-
   /** Of a file that is not in GFS. */
   public FileChunk(int index, long offset, long length, List<String> nodes) {
-    this(index, offset, length, nodes, "");
+    this(index, offset, length, nodes, "", 0);
   }
 }

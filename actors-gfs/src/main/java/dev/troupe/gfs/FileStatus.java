@@ -65,7 +65,7 @@ public record FileStatus(
   }
 
   @Defaults
-  static FileStatus older() {
+  static FileStatus defaults() {
     return new FileStatus("", 0, FileKind.FOLDER, 0, 0, 0, 0, 0);
   }
 }

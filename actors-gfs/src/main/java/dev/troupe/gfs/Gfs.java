@@ -1,6 +1,5 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.client.ConnectedGfs;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.objects.ObjectStore;
@@ -70,9 +69,7 @@ public interface Gfs extends AutoCloseable {
    * @param path only names the file, in the result and in failures
    */
   @InternalApi
-  default CompletionStage<FileStatus> statById(String path, long fileId) {
-    return unsupported("statById");
-  }
+  CompletionStage<FileStatus> statById(String path, long fileId);
 
   /** What is in a folder, sorted by name; of a file the file itself. */
   CompletionStage<List<FileStatus>> list(String path);
@@ -83,18 +80,7 @@ public interface Gfs extends AutoCloseable {
    * @param after the name behind which to begin; empty for the first part
    * @param most at least 1; there are fewer only at the folder's end
    */
-  default CompletionStage<List<FileStatus>> list(String path, String after, int most) {
-    return list(path)
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(
-                        file ->
-                            file.path().substring(file.path().lastIndexOf('/') + 1).compareTo(after)
-                                > 0)
-                    .limit(most)
-                    .toList());
-  }
+  CompletionStage<List<FileStatus>> list(String path, String after, int most);
 
   /**
    * Deletes a file or folder.
@@ -104,14 +90,10 @@ public interface Gfs extends AutoCloseable {
   CompletionStage<Done> delete(String path, boolean recursive);
 
   /** Deletes like {@link #delete}, but what is deleted cannot be undeleted and frees its room. */
-  default CompletionStage<Done> deleteForGood(String path, boolean recursive) {
-    return delete(path, recursive);
-  }
+  CompletionStage<Done> deleteForGood(String path, boolean recursive);
 
   /** What was deleted at a path or below it, and can still be undeleted (§4.4). */
-  default Source<DeletedFile, NotUsed> listDeleted(String path) {
-    return Source.failed(new UnsupportedOperationException("listDeleted"));
-  }
+  Source<DeletedFile, NotUsed> listDeleted(String path);
 
   /**
    * Brings back what was last deleted at a path, by itself or with a folder above it. Fails with
@@ -123,23 +105,17 @@ public interface Gfs extends AutoCloseable {
   }
 
   /** The same, under another path. */
-  default CompletionStage<Done> undelete(String path, String to) {
-    return unsupported("undelete");
-  }
+  CompletionStage<Done> undelete(String path, String to);
 
   /**
    * Frees the room of all that {@link #listDeleted} lists, at once: those who still read it fail.
    *
    * @return how many deletions that were
    */
-  default CompletionStage<Long> purge(String path) {
-    return unsupported("purge");
-  }
+  CompletionStage<Long> purge(String path);
 
   /** Brings back one of {@link #listDeleted}, under a path that must be free. */
-  default CompletionStage<Done> undelete(DeletedFile deleted, String to) {
-    return unsupported("undelete");
-  }
+  CompletionStage<Done> undelete(DeletedFile deleted, String to);
 
   /**
    * Copies a file or a tree as it is at one moment, without copying its bytes (§3.4). The copy is a
@@ -147,14 +123,10 @@ public interface Gfs extends AutoCloseable {
    *
    * @param to must not be there; folders above it that are missing are made
    */
-  default CompletionStage<Done> snapshot(String from, String to) {
-    return unsupported("snapshot");
-  }
+  CompletionStage<Done> snapshot(String from, String to);
 
   /** Counts the files, folders and bytes at a path and below it. */
-  default CompletionStage<ContentSummary> contentSummary(String path) {
-    return unsupported("contentSummary");
-  }
+  CompletionStage<ContentSummary> contentSummary(String path);
 
   /**
    * Limits what a folder may hold, with all below it. From then on a request that would exceed a
@@ -165,33 +137,23 @@ public interface Gfs extends AutoCloseable {
    *     Quota#UNCHANGED} keeps it
    * @param files likewise
    */
-  default CompletionStage<Quota> setQuota(String path, long bytes, long files) {
-    return unsupported("setQuota");
-  }
+  CompletionStage<Quota> setQuota(String path, long bytes, long files);
 
   /** The quotas that hold for a path, which need not be there: its own, and those above it. */
-  default CompletionStage<List<Quota>> quotas(String path) {
-    return CompletableFuture.completedFuture(List.of());
-  }
+  CompletionStage<List<Quota>> quotas(String path);
 
   /** The quotas of the folders below a path, sorted by path. */
-  default Source<Quota, NotUsed> quotasBelow(String path) {
-    return Source.empty();
-  }
+  Source<Quota, NotUsed> quotasBelow(String path);
 
   /**
    * Makes a folder in which files wait for their move to a target. Until it is gone, it counts
    * towards the quotas that hold for the target now.
    */
   @InternalApi
-  default CompletionStage<Done> makeStagingFolder(String path, String target) {
-    return mkdirs(path);
-  }
+  CompletionStage<Done> makeStagingFolder(String path, String target);
 
   /** Sets how many replicas a file's chunks have. The master adds or removes them afterwards. */
-  default CompletionStage<Done> setReplication(String path, int replication) {
-    return unsupported("setReplication");
-  }
+  CompletionStage<Done> setReplication(String path, int replication);
 
   /** Sets the times of a file or folder, in milliseconds since 1970; -1 leaves one as it is. */
   default CompletionStage<Done> setTimes(String path, long modifiedMillis, long accessedMillis) {
@@ -217,9 +179,7 @@ public interface Gfs extends AutoCloseable {
 
   /** Moves a folder's content into another, in one step. */
   @InternalApi
-  default CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
-    return unsupported("merge");
-  }
+  CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge);
 
   /** The chunks of a file with the nodes that hold them, so that work can go where the data is. */
   CompletionStage<List<FileChunk>> locations(String path);
@@ -264,17 +224,13 @@ public interface Gfs extends AutoCloseable {
   Source<ByteString, NotUsed> read(String path, long offset, long length);
 
   /** The same of a file as {@link #stat} has told of it, even if it was replaced a moment ago. */
-  default Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
-    return read(file.path(), offset, length);
-  }
+  Source<ByteString, NotUsed> read(FileStatus file, long offset, long length);
 
   /**
    * The same bytes all at once, for readers that jump about in a file: it saves the start of a
    * stream for each read. They have to fit into memory.
    */
-  default CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("readAt"));
-  }
+  CompletionStage<ByteString> readAt(FileStatus file, long offset, int length);
 
   /**
    * Shows the same bytes to a reader, in their order and in buffers that are used again. The reader
@@ -308,9 +264,7 @@ public interface Gfs extends AutoCloseable {
    * <p>A file has one such writer at a time. Another waits for it up to its time limit, and then
    * fails with {@link Refusal#BUSY}.
    */
-  default Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path) {
-    return Sink.<ByteString>cancelled().mapMaterializedValue(none -> unsupported("appendTo"));
-  }
+  Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path);
 
   /** The same for the very file that {@link #stat} has told of, whatever its path is by then. */
   default Sink<ByteString, CompletionStage<FileStatus>> appendTo(FileStatus file) {
@@ -342,16 +296,11 @@ public interface Gfs extends AutoCloseable {
    * messages.
    */
   @InternalApi
-  default CompletionStage<FileStatus> writeDraft(String path, byte[] bytes, WriteOptions options) {
-    return unsupported("writeDraft");
-  }
+  CompletionStage<FileStatus> writeDraft(String path, byte[] bytes, WriteOptions options);
 
   /** Gives the result of {@link #writeDraft} its path. Any client may do that. */
   @InternalApi
-  default CompletionStage<FileStatus> publishDraft(
-      FileStatus draft, String path, boolean overwrite) {
-    return unsupported("publishDraft");
-  }
+  CompletionStage<FileStatus> publishDraft(FileStatus draft, String path, boolean overwrite);
 
   /** Writes a text as a plain file in UTF-8, in place of one that may be there. */
   default CompletionStage<FileStatus> writeString(String path, String text) {
@@ -389,23 +338,17 @@ public interface Gfs extends AutoCloseable {
    * The records that one chunk of this very file had when that was its {@link #committedLength}.
    */
   @InternalApi
-  default Source<ByteString, NotUsed> records(FileStatus file, int chunk, long length) {
-    return Source.failed(new UnsupportedOperationException("records"));
-  }
+  Source<ByteString, NotUsed> records(FileStatus file, int chunk, long length);
 
   /** The offset in a file of records before which all acknowledged ones lie. */
   @InternalApi
-  default CompletionStage<Long> committedLength(FileStatus file) {
-    return unsupported("committedLength");
-  }
+  CompletionStage<Long> committedLength(FileStatus file);
 
   /**
    * Has the chunkserver of a node hand over its chunks to the others, and tells how far it is. Call
    * it again until the node {@link Retirement#mayLeave() may leave}. The node may be down.
    *
-   * <p>The chunkserver gets no new chunks until {@link #endRetirement}, whoever is the master. A
-   * master of a version without retirements does not answer, so the call fails after {@code
-   * troupe.gfs.client.time-limit}.
+   * <p>The chunkserver gets no new chunks until {@link #endRetirement}, whoever is the master.
    *
    * @param node its name
    */
@@ -425,14 +368,10 @@ public interface Gfs extends AutoCloseable {
    * Checks whether the chunks of a file, or of all files below a folder, have their replicas. It
    * asks only the master, in steps, so a file that is renamed meanwhile may be missed.
    */
-  default Source<CheckedFiles, NotUsed> check(String path) {
-    return Source.failed(new UnsupportedOperationException("check"));
-  }
+  Source<CheckedFiles, NotUsed> check(String path);
 
   /** How full the registered chunkservers are, by name. */
-  default CompletionStage<List<ChunkServerUsage>> usage() {
-    return unsupported("usage");
-  }
+  CompletionStage<List<ChunkServerUsage>> usage();
 
   /**
    * Has the master move replicas at full speed until the disks are about equally full (§4.3), and
@@ -442,11 +381,9 @@ public interface Gfs extends AutoCloseable {
    * @param percent of its share that a chunkserver may hold more or less, 1 to 100
    */
   @InternalApi
-  default CompletionStage<Balancing> balance(int percent) {
-    return unsupported("balance");
-  }
+  CompletionStage<Balancing> balance(int percent);
 
-  /** Views the files as S3's objects. The default keeps users' own implementations compiling. */
+  /** Views the files as S3's objects. */
   @InternalApi
   default ObjectStore objects() {
     throw new UnsupportedOperationException("objects");

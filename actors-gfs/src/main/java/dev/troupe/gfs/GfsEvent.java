@@ -11,28 +11,20 @@ import org.apache.pekko.annotation.InternalApi;
  * can be read, who holds leases and how full disks are is not here; the chunkservers know it
  * (§2.6.2).
  */
+@InternalApi
 public sealed interface GfsEvent extends KryoMessage {
 
   /**
    * What was decided together, and is durable together: one event of the journal.
    *
    * @param millis the master's time of day
-   * @param retirements stand apart, so that a master of a version without them skips them and reads
-   *     the rest; no other event depends on them
+   * @param retirements further events, which count behind the others; the master leaves it empty
    */
   @Growing
   record Batch(long millis, List<GfsEvent> events, List<GfsEvent> retirements)
       implements KryoMessage {
-    /** Puts each event into its list. */
     public Batch(long millis, List<GfsEvent> events) {
-      this(
-          millis,
-          events.stream().filter(event -> !isOfRetirement(event)).toList(),
-          events.stream().filter(Batch::isOfRetirement).toList());
-    }
-
-    private static boolean isOfRetirement(GfsEvent event) {
-      return event instanceof RetirementBegun || event instanceof RetirementEnded;
+      this(millis, events, List.of());
     }
   }
 
@@ -70,12 +62,7 @@ public sealed interface GfsEvent extends KryoMessage {
    * @param joiners the names of the nodes that are to copy the chunk
    */
   @Growing
-  record VersionRaised(long handle, long version, List<String> joiners) implements GfsEvent {
-    /** Without joiners. */
-    public VersionRaised(long handle, long version) {
-      this(handle, version, List.of());
-    }
-  }
+  record VersionRaised(long handle, long version, List<String> joiners) implements GfsEvent {}
 
   /**
    * All that were asked to take the version have it: who has a lower one is stale (§4.5).
@@ -83,35 +70,26 @@ public sealed interface GfsEvent extends KryoMessage {
    * @param holders the names of their nodes; none if they are not known
    */
   @Growing
-  record VersionSettled(long handle, long version, List<String> holders) implements GfsEvent {
-    /** With holders that are not known. */
-    public VersionSettled(long handle, long version) {
-      this(handle, version, List.of());
-    }
-  }
+  record VersionSettled(long handle, long version, List<String> holders) implements GfsEvent {}
 
   /** The chunkserver of this node hands over its chunks, and gets no more. */
-  @InternalApi
   record RetirementBegun(String node) implements GfsEvent {}
 
   /** A chunkserver of this name is one like the others again. */
-  @InternalApi
   record RetirementEnded(String node) implements GfsEvent {}
 
   /** What a client was told, to be told again when it repeats its request. */
   record Answered(String node, String actor, long id, GfsMessage.Answer answer)
       implements GfsEvent {}
 
-  /** No node of release 0.2 is left. Those cannot read this event, nor the ones below. */
-  @InternalApi
-  record Upgraded() implements GfsEvent {}
+  /** An event of the package {@code migration}, which changes nothing. */
+  non-sealed interface Obsolete extends GfsEvent {}
 
   /**
    * A file, or a folder with all below it, has a hidden name in place of its path (§4.4).
    *
    * @param id counted with the ids of files
    */
-  @InternalApi
   record Hidden(long id, String path) implements GfsEvent {}
 
   /**
@@ -119,7 +97,6 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param below empty for all of it; else the path, within a hidden folder, of a part
    */
-  @InternalApi
   record Undeleted(long id, String below, String to) implements GfsEvent {}
 
   /**
@@ -127,19 +104,15 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param atOnce whether its chunks go without the time that its readers would get
    */
-  @InternalApi
   record Expired(List<Long> ids, boolean atOnce) implements GfsEvent {}
 
   /** The first so many names in folders that have expired are gone, and their files are garbage. */
-  @InternalApi
   record Collected(int most) implements GfsEvent {}
 
   /** Files come to share chunks, or cease to (§3.4). */
-  @InternalApi
   sealed interface Sharing extends GfsEvent {}
 
   /** A file or tree has a copy that shares its chunks, and all folders above that are there. */
-  @InternalApi
   record SnapshotTaken(String from, String to) implements Sharing {}
 
   /**
@@ -147,92 +120,68 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param node with {@code actor} and {@code id} the request, as in {@link Answered}
    */
-  @InternalApi
   record SnapshotBegun(String from, String to, String node, String actor, long id)
       implements Sharing {}
 
   /** About so many more of its names and chunks are copied. */
-  @InternalApi
   record SnapshotAdvanced(int most) implements Sharing {}
 
   /** The copy gets its path, and the folders above that, or else becomes garbage. */
-  @InternalApi
   record SnapshotEnded(boolean placed) implements Sharing {}
 
   /** A file of records has exactly so many bytes, and no chunk with any of them grows any more. */
-  @InternalApi
   record Sealed(long fileId, long length) implements Sharing {}
 
   /** A file has this copy in place of its sealed last chunk, and may write to it. */
-  @InternalApi
   record LastChunkCopied(long fileId, long handle) implements Sharing {}
 
   /** A draft begins with the first so many bytes of a plain file, whose only writer it is. */
-  @InternalApi
   record Reopened(long draftId, long fileId, long length) implements Sharing {}
 
   /** The file that a draft continues has its chunks and this length, and the draft is gone. */
-  @InternalApi
   record Appended(long draftId, long length) implements Sharing {}
 
-  /** An empty draft shares all chunks of these plain files. Release 0.3 cannot read this event. */
-  @InternalApi
+  /** An empty draft shares all chunks of these plain files. */
   record Adopted(long draftId, List<Long> fileIds) implements Sharing {}
 
-  /**
-   * A file or folder has an object's metadata, or with null none. Release 0.3 cannot read this
-   * event, so the root gets some as the sign that no such voter is left.
-   */
-  @InternalApi
+  /** A file or folder has an object's metadata, or with null none. */
   record MetadataSet(String path, byte[] metadata) implements GfsEvent {}
 
   /** A file's chunks are to have so many replicas. */
-  @InternalApi
   record ReplicationSet(long fileId, int replication) implements GfsEvent {}
 
   /** A file or folder has these attributes, and this time. */
-  @InternalApi
   record AttributesSet(String path, FileAttributes attributes, long modifiedMillis)
       implements GfsEvent {}
 
-  /** Small files share the chunk of a pack. Release 0.4 cannot read these events. */
-  @InternalApi
+  /** Small files share the chunk of a pack. */
   sealed interface PackEvent extends GfsEvent {}
 
   /** A pack was begun. Its id is counted with those of files. */
-  @InternalApi
   record PackOpened(long packId, long size, int replication, boolean ofCompaction)
       implements PackEvent {}
 
   /** The pack takes no further bytes. */
-  @InternalApi
   record PackClosed(long packId) implements PackEvent {}
 
   /** A closed pack without files is garbage from now on. */
-  @InternalApi
   record PackDropped(long packId) implements PackEvent {}
 
   /** A draft is there whose bytes lie in a pack. {@link Published} follows at once. */
-  @InternalApi
   record DraftPacked(long fileId, long chunkSize, PackRange range) implements PackEvent {}
 
   /** Packed files lie at these offsets of another pack. */
-  @InternalApi
   record FilesMoved(long packId, List<Long> fileIds, List<Integer> offsets) implements PackEvent {}
 
   /** A packed file has the chunk of a draft instead of its range, and the draft is gone. */
-  @InternalApi
   record Unpacked(long fileId, long draftId) implements PackEvent {}
 
-  /** Folders have quotas. Release 0.5 cannot read these events. */
-  @InternalApi
+  /** Folders have quotas. */
   sealed interface QuotaEvent extends GfsEvent {}
 
   /** A path has these limits, as in {@link Quota}. */
-  @InternalApi
   record QuotaSet(String path, long bytes, long files) implements QuotaEvent {}
 
   /** A staging folder counts towards the quotas of these paths, until it is gone. */
-  @InternalApi
   record FolderCharged(String path, List<String> quotas) implements QuotaEvent {}
 }

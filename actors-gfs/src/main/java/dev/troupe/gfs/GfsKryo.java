@@ -5,9 +5,10 @@ import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.gfs.master.metadata.NamespacePath;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.gfs.migration.Upgraded;
+import dev.troupe.gfs.migration.WholeCheckpoint;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ListQuery;
@@ -19,8 +20,10 @@ import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages and events, in two ranges. Each is for life. */
+@InternalApi
 public final class GfsKryo implements KryoModule {
 
   @Override
@@ -113,7 +116,7 @@ public final class GfsKryo implements KryoModule {
     table.add(379, GivenAnswers.Key.class);
 
     table.continueIn(70_000, 70_199);
-    table.add(70_000, GfsEvent.Upgraded.class);
+    table.add(70_000, Upgraded.class);
     table.add(70_001, Checkpoint.class);
     table.add(70_002, Checkpoint.Piece.class);
     table.add(70_003, Checkpoint.Mark.class);

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Sizes that clients and servers have in common. */
+@InternalApi
 public final class GfsLimits {
 
   /** Bytes that one checksum covers (§5.2). */
@@ -20,10 +21,12 @@ public final class GfsLimits {
   /** So few replicas are sent without being asked for. */
   @InternalApi public static final int FEW_REPLICAS = 4;
 
+  /** Requests or answers in one message. With two of the longest paths each, they fill 512 KiB. */
+  @InternalApi public static final int MAX_BUNDLE = 64;
+
   private GfsLimits() {}
 
   /** Whether at most a tenth of a chunkserver's room for replicas is left. */
-  @InternalApi
   public static boolean isShort(long replicas, long free) {
     return free <= replicas / 9;
   }

@@ -30,17 +30,21 @@ import org.apache.pekko.annotation.InternalApi;
 public sealed interface GfsMessage extends KryoMessage {
 
   /** To the master. */
+  @InternalApi
   sealed interface ToMaster extends GfsMessage {}
 
   /** To a chunkserver. */
+  @InternalApi
   sealed interface ToChunkServer extends GfsMessage {}
 
   /** To a client. */
+  @InternalApi
   sealed interface ToClient extends GfsMessage {}
 
   // ---- Requests and answers of all conversations ----
 
   /** A request of a client. Its {@code replyTo} and {@code id} together name it for ever. */
+  @InternalApi
   sealed interface MasterRequest extends ToMaster {
     /** Who is answered. */
     Address replyTo();
@@ -48,10 +52,6 @@ public sealed interface GfsMessage extends KryoMessage {
     /** Counted by the client; the answer has the same. */
     long id();
   }
-
-  /** One that the master refuses while nodes of release 0.2 are left. */
-  @InternalApi
-  non-sealed interface NewRequest extends MasterRequest {}
 
   /** A request of the package {@code protocol}. */
   @InternalApi
@@ -67,6 +67,7 @@ public sealed interface GfsMessage extends KryoMessage {
   }
 
   /** What a client gets for a request that it has counted. */
+  @InternalApi
   sealed interface Answer extends ToClient {
     /** That of the request. */
     long id();
@@ -85,12 +86,15 @@ public sealed interface GfsMessage extends KryoMessage {
   record Working(long id) implements Answer {}
 
   /** Done, and durable. */
+  @InternalApi
   record Done(long id) implements Answer {}
 
   /** The file or folder as it stands now. */
+  @InternalApi
   record Status(long id, FileStatus file) implements Answer {}
 
   /** Not done, by whoever was asked. */
+  @InternalApi
   record Refused(long id, Refusal why, String text) implements Answer, ToChunkServer {}
 
   // ---- A read (§2.4, Figure 1) ----
@@ -98,10 +102,11 @@ public sealed interface GfsMessage extends KryoMessage {
   /**
    * Where chunks of a file are, several in one trip (§2.4). Answer: {@link Places}.
    *
-   * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
+   * @param knowsOrigins always true; some masters demand it for the snapshot of a file of records
    * @param wantsLength whether the answer is to be {@link Committed}, of the first chunk, if the
    *     master can find that out
    */
+  @InternalApi
   @Growing
   record Locate(
       Address replyTo,
@@ -113,13 +118,14 @@ public sealed interface GfsMessage extends KryoMessage {
       boolean wantsLength)
       implements MasterRequest {
 
-    /** From a client of this release. */
+    /** For the places alone. */
     public Locate(Address replyTo, long id, long fileId, int firstChunk, int most) {
       this(replyTo, id, fileId, firstChunk, most, true, false);
     }
   }
 
   /** The chunks that were asked for, as far as the file goes. */
+  @InternalApi
   record Places(long id, FileStatus file, List<ChunkPlace> chunks) implements Answer {}
 
   /** All replicas have so many bytes of the chunk: all that is acknowledged, and they will stay. */
@@ -131,9 +137,10 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param version that the master has named; a replica of a lower one refuses
    * @param most bytes at most; no more than {@link GfsLimits#PIECE}. 0 to learn the length alone
-   * @param verifies whether the reader takes {@link BytesToVerify}, which release 0.2 does not know
+   * @param verifies whether the reader takes {@link BytesToVerify}
    * @param opensFiles whether it is on the chunkserver's machine, and takes {@link ReplicaFile}
    */
+  @InternalApi
   @Growing
   record Read(
       Address replyTo,
@@ -146,21 +153,9 @@ public sealed interface GfsMessage extends KryoMessage {
       boolean opensFiles)
       implements ToChunkServer {
 
-    /** One that is answered with bytes. */
-    public Read(
-        Address replyTo,
-        long id,
-        long handle,
-        long version,
-        long offset,
-        int most,
-        boolean verifies) {
-      this(replyTo, id, handle, version, offset, most, verifies, false);
-    }
-
     /** One that the chunkserver verifies. */
     public Read(Address replyTo, long id, long handle, long version, long offset, int most) {
-      this(replyTo, id, handle, version, offset, most, false);
+      this(replyTo, id, handle, version, offset, most, false, false);
     }
   }
 
@@ -172,6 +167,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param torn whether the replica has data without checksums behind that length, which may have
    *     been acknowledged
    */
+  @InternalApi
   record Bytes(long id, byte[] bytes, long length, boolean torn)
       implements Answer, ToChunkServer, Bulk {
     @Override
@@ -211,9 +207,10 @@ public sealed interface GfsMessage extends KryoMessage {
    *     after it and grants another; 0 if there was none
    * @param path which the file must still have, so that nothing is appended to one that was renamed
    *     or replaced; null for a file without a path
-   * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
+   * @param knowsOrigins always true; some masters demand it for the snapshot of a file of records
    * @param target the path that a draft is to get, for the sake of its quotas; or null
    */
+  @InternalApi
   @Growing
   record AskLease(
       Address replyTo,
@@ -228,29 +225,13 @@ public sealed interface GfsMessage extends KryoMessage {
 
     /** Without a target. */
     public AskLease(
-        Address replyTo,
-        long id,
-        long fileId,
-        int chunk,
-        long failedVersion,
-        String path,
-        boolean knowsOrigins) {
-      this(replyTo, id, fileId, chunk, failedVersion, path, knowsOrigins, null);
-    }
-
-    /** From a client of this release. */
-    public AskLease(
         Address replyTo, long id, long fileId, int chunk, long failedVersion, String path) {
-      this(replyTo, id, fileId, chunk, failedVersion, path, true);
-    }
-
-    /** For a file that has no path yet. */
-    public AskLease(Address replyTo, long id, long fileId, int chunk, long failedVersion) {
-      this(replyTo, id, fileId, chunk, failedVersion, null);
+      this(replyTo, id, fileId, chunk, failedVersion, path, true, null);
     }
   }
 
   /** The lease of the chunk. */
+  @InternalApi
   record Leased(long id, Lease lease) implements Answer {}
 
   /**
@@ -264,10 +245,12 @@ public sealed interface GfsMessage extends KryoMessage {
    *     first one; computed by the client, and by nobody else on the way
    * @param chain the chunkservers behind this one, the next first
    */
+  @InternalApi
   record Push(Address replyTo, DataId data, byte[] bytes, int[] sums, List<Address> chain)
       implements ToChunkServer, Bulk {}
 
   /** A chunkserver has the data, in memory. */
+  @InternalApi
   record Pushed(DataId data, String server) implements ToClient {}
 
   /**
@@ -278,16 +261,11 @@ public sealed interface GfsMessage extends KryoMessage {
    *     itself. {@link GfsLimits#APPEND}: the primary chooses (§3.3)
    * @param early whether it may have overtaken its data, for which the primary then waits a moment
    */
+  @InternalApi
   @Growing
   record Write(
       Address replyTo, long id, long handle, long version, DataId data, long offset, boolean early)
-      implements ToChunkServer {
-
-    /** One that comes behind its data. */
-    public Write(Address replyTo, long id, long handle, long version, DataId data, long offset) {
-      this(replyTo, id, handle, version, data, offset, false);
-    }
-  }
+      implements ToChunkServer {}
 
   /**
    * One mutation, in the order that the primary gives. Answer: {@link Applied}.
@@ -298,6 +276,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param zeros how many of them: the padding behind the last record of a full chunk
    * @param life of the primary: one that has begun anew is another one, and counts anew
    */
+  @InternalApi
   record Apply(
       Address replyTo,
       long handle,
@@ -315,10 +294,12 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param refusal null if all mutations up to this serial are applied; else why this one is not
    * @param life of the primary that has ordered it
    */
+  @InternalApi
   record Applied(String server, long handle, long version, long serial, Refusal refusal, long life)
       implements ToChunkServer {}
 
   /** All replicas of the version have it from this offset of the chunk on. */
+  @InternalApi
   record Written(long id, long offset) implements Answer {}
 
   // ---- The file that is written ----
@@ -330,6 +311,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param chunkSize 0 for the master's default
    * @param replication 0 for the master's default
    */
+  @InternalApi
   record CreateRecords(Address replyTo, long id, String path, long chunkSize, int replication)
       implements MasterRequest {}
 
@@ -337,6 +319,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * Begins a plain file that has no path yet. Answer: {@link Status}. It is there when it is {@link
    * Publish published}; a draft of which its writer says nothing for long is collected.
    */
+  @InternalApi
   record OpenDraft(Address replyTo, long id, long chunkSize, int replication)
       implements MasterRequest {}
 
@@ -349,9 +332,10 @@ public sealed interface GfsMessage extends KryoMessage {
    */
   @InternalApi
   record Reopen(Address replyTo, long id, String path, long fileId, long keep)
-      implements NewRequest {}
+      implements MasterRequest {}
 
   /** Its writer still works on the draft. Answer: {@link Done}. */
+  @InternalApi
   record RenewDraft(Address replyTo, long id, long fileId) implements MasterRequest {}
 
   /**
@@ -361,16 +345,18 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param length of the whole file; all its chunks but the last are full
    * @param overwrite whether a file of that path is replaced; a folder never is
    */
+  @InternalApi
   record Publish(Address replyTo, long id, long fileId, String path, long length, boolean overwrite)
       implements MasterRequest {}
 
   /** Gives up a draft, so that the next writer of its file need not wait. Answer: {@link Done}. */
   @InternalApi
-  record DropDraft(Address replyTo, long id, long fileId) implements NewRequest {}
+  record DropDraft(Address replyTo, long id, long fileId) implements MasterRequest {}
 
   // ---- A new version, and its lease (§3.1, §4.5) ----
 
   /** What the master asks of a chunkserver about one replica. Answer: {@link ReplicaDone}. */
+  @InternalApi
   sealed interface ReplicaOrder extends ToChunkServer {
     /** Who is answered. */
     Address replyTo();
@@ -393,6 +379,7 @@ public sealed interface GfsMessage extends KryoMessage {
    *     been acknowledged
    * @param refusal null if it is done; else why not
    */
+  @InternalApi
   record ReplicaDone(
       String server,
       long id,
@@ -411,29 +398,24 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param life of the chunkserver that is meant; 0 for any
    * @param mayOverdraw whether a full disk takes it too, since it will free more than it needs
    */
+  @InternalApi
   @Growing
   record CreateReplica(
       Address replyTo, long id, long handle, long version, long life, boolean mayOverdraw)
-      implements ReplicaOrder {
-    public CreateReplica(Address replyTo, long id, long handle, long version, long life) {
-      this(replyTo, id, handle, version, life, false);
-    }
-
-    public CreateReplica(Address replyTo, long id, long handle, long version) {
-      this(replyTo, id, handle, version, 0);
-    }
-  }
+      implements ReplicaOrder {}
 
   /**
    * Takes a higher version, durably, and from then on refuses all mutations of a lower one: an old
    * primary can finish nothing. {@link ReplicaDone} tells the replica's length.
    */
+  @InternalApi
   record TakeVersion(Address replyTo, long id, long handle, long version) implements ReplicaOrder {}
 
   /**
    * Cuts off what lies beyond a length. All replicas of a version begin it with the same length,
    * the shortest that one of them had: what was acknowledged is on all of them.
    */
+  @InternalApi
   record CutReplica(Address replyTo, long id, long handle, long version, long length)
       implements ReplicaOrder {}
 
@@ -444,6 +426,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param replicas all of the version, the primary among them
    * @param chunkSize of the file: where the chunk ends
    */
+  @InternalApi
   record GrantLease(
       Address replyTo,
       long id,
@@ -456,11 +439,13 @@ public sealed interface GfsMessage extends KryoMessage {
       implements ReplicaOrder {}
 
   /** The primary orders no mutation any more; the answer comes when none is under way. */
+  @InternalApi
   record RevokeLease(Address replyTo, long id, long handle, long version) implements ReplicaOrder {}
 
   /**
    * The primary cannot reach one of its secondaries, or it cannot apply: a new version is needed.
    */
+  @InternalApi
   record ReplicaLost(Address primary, long handle, long version, String server)
       implements ToMaster {}
 
@@ -474,10 +459,11 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param fromVersion what to ask there with {@link Read}
    * @param bytesPerSecond how fast at most, so that clients are not in its way; 0 for no bound
    * @param fromHandle the chunk that is read there: another one for a copy on write (§3.4), where
-   *     {@code from} may be this chunkserver; 0 stands for {@code handle}
+   *     {@code from} may be this chunkserver
    * @param life of the chunkserver that is meant; 0 for any. After a loss, a late duplicate would
    *     make a replica of the current version that lacks what was appended since
    */
+  @InternalApi
   @Growing
   record CopyReplica(
       Address replyTo,
@@ -490,44 +476,12 @@ public sealed interface GfsMessage extends KryoMessage {
       long bytesPerSecond,
       long fromHandle,
       long life)
-      implements ReplicaOrder {
-
-    /** An older master names no {@code fromHandle}. */
-    public CopyReplica {
-      fromHandle = fromHandle == 0 ? handle : fromHandle;
-    }
-
-    /** For any life of the chunkserver. */
-    public CopyReplica(
-        Address replyTo,
-        long id,
-        long handle,
-        long version,
-        long length,
-        Address from,
-        long fromVersion,
-        long bytesPerSecond,
-        long fromHandle) {
-      this(replyTo, id, handle, version, length, from, fromVersion, bytesPerSecond, fromHandle, 0);
-    }
-
-    /** Of a replica of the same chunk. */
-    public CopyReplica(
-        Address replyTo,
-        long id,
-        long handle,
-        long version,
-        long length,
-        Address from,
-        long fromVersion,
-        long bytesPerSecond) {
-      this(replyTo, id, handle, version, length, from, fromVersion, bytesPerSecond, handle);
-    }
-  }
+      implements ReplicaOrder {}
 
   /**
    * Checks all of a replica against its checksums (§5.2); refused as {@code DAMAGED} if it fails.
    */
+  @InternalApi
   record VerifyReplica(Address replyTo, long id, long handle, long version)
       implements ReplicaOrder {}
 
@@ -540,14 +494,15 @@ public sealed interface GfsMessage extends KryoMessage {
 
   /**
    * A chunkserver makes itself known, and tells what it has: at its start, and when the master
-   * asks. Answer: {@link Registered} to the last part.
+   * asks. Answer: {@link Registered}.
    *
    * @param server where it is reached
    * @param life drawn at each start of the chunkserver
-   * @param part counted from 0. A negative one has no replicas, and offers them: it is answered by
+   * @param part 0 with all of a few replicas. A negative one only offers them: it is answered by
    *     {@link ReportWanted}, and counts this life's registrations from -1 down
-   * @param last whether it was the last part
+   * @param last whether it has all replicas
    */
+  @InternalApi
   record Register(
       Address server, long life, String rack, int part, boolean last, List<ReplicaReport> replicas)
       implements ToMaster {}
@@ -573,9 +528,11 @@ public sealed interface GfsMessage extends KryoMessage {
       implements ToMaster {}
 
   /** The master knows this life of the chunkserver, which may serve now. */
+  @InternalApi
   record Registered(Address master, long life) implements ToChunkServer {}
 
   /** The master does not know this life: {@link Register} again. */
+  @InternalApi
   record Unknown(Address master, long life) implements ToChunkServer {}
 
   /**
@@ -584,8 +541,8 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param free how many more replicas it takes
    * @param limit names the cause, for people
    */
-  @Growing
   @InternalApi
+  @Growing
   record ReplicaRoom(String server, long life, int free, String limit) implements ToMaster {}
 
   /**
@@ -599,6 +556,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param draining whether it is about to go, and wants no new chunks
    * @param held a few of its replicas, others each time, by handle (§4.4)
    */
+  @InternalApi
   record Heartbeat(
       Address server,
       long life,
@@ -619,6 +577,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param serveMillis for how long from {@code sentNanos} on the chunkserver may answer reads; for
    *     as long the master does not take one of its replicas for lost, so nobody reads a stale one
    */
+  @InternalApi
   record HeartbeatSeen(
       Address master,
       long life,
@@ -635,6 +594,7 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param chargedTo null, or a path towards whose quotas the folder is to count
    */
+  @InternalApi
   @Growing
   record MakeFolder(Address replyTo, long id, String path, String chargedTo)
       implements MasterRequest {
@@ -650,9 +610,10 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param wantsPlaces whether a plain file may be answered by {@link Places} with its first
    *     chunks, which saves a reader a trip
-   * @param wantsMetadata whether a master that knows objects is to answer by {@code ObjectFound}
+   * @param wantsMetadata whether the master is to answer by {@code ObjectFound}
    * @param wantsPacking whether a master that packs small files is to answer by {@code Packing}
    */
+  @InternalApi
   @Growing
   record Stat(
       Address replyTo,
@@ -663,41 +624,28 @@ public sealed interface GfsMessage extends KryoMessage {
       boolean wantsPacking)
       implements MasterRequest {
 
-    /** Without the question about packs. */
-    public Stat(Address replyTo, long id, String path, boolean wantsPlaces, boolean wantsMetadata) {
-      this(replyTo, id, path, wantsPlaces, wantsMetadata, false);
-    }
-
-    /** Without an object's metadata. */
-    public Stat(Address replyTo, long id, String path, boolean wantsPlaces) {
-      this(replyTo, id, path, wantsPlaces, false);
-    }
-
     /** For the status alone. */
     public Stat(Address replyTo, long id, String path) {
-      this(replyTo, id, path, false);
+      this(replyTo, id, path, false, false, false);
     }
   }
 
   /**
-   * What is in a folder, sorted by name; of a file itself. Answer: {@link Listing}.
+   * What is in a folder, sorted by name; of a file itself. Answer: {@link Rows}, or for a file
+   * {@link Listing}.
    *
    * @param after the name behind which to begin; empty for the first page
    * @param most how many at most
-   * @param takesRows whether the answer may be {@link Rows}
+   * @param takesRows always true
    */
+  @InternalApi
   @Growing
   record ListFolder(
       Address replyTo, long id, String path, String after, int most, boolean takesRows)
-      implements MasterRequest {
-
-    /** One that is answered by a {@link Listing}. */
-    public ListFolder(Address replyTo, long id, String path, String after, int most) {
-      this(replyTo, id, path, after, most, false);
-    }
-  }
+      implements MasterRequest {}
 
   /** One page of a folder; {@code more} if there is another one. */
+  @InternalApi
   record Listing(long id, List<FileStatus> files, boolean more) implements Answer {}
 
   /** A {@link Listing} whose files are in the form of {@code PackedListing}. */
@@ -709,27 +657,26 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param overwrite whether a file of the new path is replaced; a folder never is
    */
+  @InternalApi
   record Rename(Address replyTo, long id, String from, String to, boolean overwrite)
       implements MasterRequest {}
 
-  /**
-   * Answer: {@link Done}; or {@link Refusal#NOT_EMPTY} if the target is not as expected. No master
-   * of release 0.4 can read it.
-   */
+  /** Answer: {@link Done}; or {@link Refusal#NOT_EMPTY} if the target is not as expected. */
   @InternalApi
-  record Merge(Address replyTo, long id, FolderMerge merge) implements NewRequest {}
+  record Merge(Address replyTo, long id, FolderMerge merge) implements MasterRequest {}
 
   /** Copies a file or tree without its bytes (§3.4). Answer: {@link Done}. */
   @InternalApi
-  record Snapshot(Address replyTo, long id, String from, String to) implements NewRequest {}
+  record Snapshot(Address replyTo, long id, String from, String to) implements MasterRequest {}
 
   // ---- A deleted file is hidden, and then collected (§4.4) ----
 
   /**
    * Answer: {@link Done}. Without {@code recursive} a folder must be empty.
    *
-   * @param forGood whether it cannot be undeleted, as with any master of release 0.2
+   * @param forGood whether it cannot be undeleted
    */
+  @InternalApi
   @Growing
   record Delete(Address replyTo, long id, String path, boolean recursive, boolean forGood)
       implements MasterRequest {
@@ -760,11 +707,11 @@ public sealed interface GfsMessage extends KryoMessage {
    */
   @InternalApi
   record Undelete(Address replyTo, long id, String path, long deletion, String to)
-      implements NewRequest {}
+      implements MasterRequest {}
 
   /** Frees the room of some of what {@link ListDeleted} lists. Answer: {@link Purged}. */
   @InternalApi
-  record Purge(Address replyTo, long id, String path) implements NewRequest {}
+  record Purge(Address replyTo, long id, String path) implements MasterRequest {}
 
   /** So many deletions are final; {@code more} if others are left. */
   @InternalApi
@@ -773,11 +720,13 @@ public sealed interface GfsMessage extends KryoMessage {
   // ---- Who is where in the cluster ----
 
   /** Any node that plays in GFS knows where the master is. Answer: {@link MasterAt}. */
+  @InternalApi
   record FindMaster(Address replyTo) implements ToChunkServer {}
 
   /** The master is there now; told by whoever knows the cluster. */
   record MasterAt(Address master) implements ToChunkServer, ToClient {}
 
   /** A node seems to have failed, or is back; a hint of the cluster's failure detector. */
+  @InternalApi
   record NodeReachable(String node, boolean reachable) implements ToMaster {}
 }

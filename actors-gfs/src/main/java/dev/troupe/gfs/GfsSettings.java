@@ -34,33 +34,9 @@ public record GfsSettings(
   @InternalApi
   public GfsSettings {}
 
-  /** Of a master that keeps no deleted files, and balances only when it is asked to. */
-  public GfsSettings(
-      long chunkSize,
-      int replication,
-      Duration lease,
-      Duration heartbeat,
-      Duration serverLease,
-      Master master) {
-    this(
-        chunkSize,
-        replication,
-        lease,
-        heartbeat,
-        serverLease,
-        master,
-        Names.RELEASED,
-        0,
-        Packs.NONE);
-  }
-
   /** The keys of {@code troupe.gfs.packs}. */
   @InternalApi
-  public record Packs(int maxFileSize, int size, Duration closeAfter) {
-
-    /** For programs that make their settings by hand: no file is packed. */
-    public static final Packs NONE = new Packs(0, 4 << 20, Duration.ofMinutes(2));
-  }
+  public record Packs(int maxFileSize, int size, Duration closeAfter) {}
 
   /**
    * Further keys of {@code troupe.gfs.master}.
@@ -73,11 +49,7 @@ public record GfsSettings(
       int checkpointPiece,
       int snapshotStep,
       boolean filesFollowHeap,
-      boolean deleteUnknownReplicas) {
-
-    /** For programs that make their settings by hand: nothing can be undeleted. */
-    public static final Names RELEASED = new Names(Duration.ZERO, 256 << 10, 1_000, false, false);
-  }
+      boolean deleteUnknownReplicas) {}
 
   /** {@code troupe.gfs.master}. */
   public record Master(

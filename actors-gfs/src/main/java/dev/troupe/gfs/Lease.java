@@ -16,11 +16,11 @@ import org.apache.pekko.annotation.InternalApi;
  * @param primary the chunkserver that holds the lease
  * @param replicas all chunkservers of this version, the primary among them
  */
+@InternalApi
 public record Lease(
     int index, long handle, long version, long length, Address primary, List<Address> replicas)
     implements KryoMessage {
   /** The primary's place in the order of the nodes' names. Readers work it out too. */
-  @InternalApi
   public static int primaryRank(long handle, long version, int replicas) {
     return Math.floorMod(handle + version, replicas);
   }

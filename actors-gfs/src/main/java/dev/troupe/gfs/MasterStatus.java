@@ -39,64 +39,6 @@ public record MasterStatus(
     List<Retirement> retiring,
     boolean full) {
 
-  /** Of a master with room. */
-  public MasterStatus(
-      boolean active,
-      int files,
-      int folders,
-      int chunks,
-      int chunksBelowReplication,
-      int copies,
-      int waitingRequests,
-      List<ChunkServerStatus> chunkServers,
-      int chunksUnderReplicated,
-      int chunksLost,
-      List<String> lostFiles,
-      boolean awaitsReports,
-      List<Retirement> retiring) {
-    this(
-        active,
-        files,
-        folders,
-        chunks,
-        chunksBelowReplication,
-        copies,
-        waitingRequests,
-        chunkServers,
-        chunksUnderReplicated,
-        chunksLost,
-        lostFiles,
-        awaitsReports,
-        retiring,
-        false);
-  }
-
-  /** Without lost chunks and retiring chunkservers. */
-  public MasterStatus(
-      boolean active,
-      int files,
-      int folders,
-      int chunks,
-      int chunksBelowReplication,
-      int copies,
-      int waitingRequests,
-      List<ChunkServerStatus> chunkServers) {
-    this(
-        active,
-        files,
-        folders,
-        chunks,
-        chunksBelowReplication,
-        copies,
-        waitingRequests,
-        chunkServers,
-        chunksBelowReplication,
-        0,
-        List.of(),
-        !active,
-        List.of());
-  }
-
   /**
    * One chunkserver.
    *
@@ -108,7 +50,7 @@ public record MasterStatus(
 
   /** Before the master has read its operation log. */
   public static final MasterStatus RECOVERING =
-      new MasterStatus(false, 0, 0, 0, 0, 0, 0, List.of());
+      new MasterStatus(false, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, List.of(), true, List.of(), false);
 
   @InternalApi
   public MasterStatus recovering() {

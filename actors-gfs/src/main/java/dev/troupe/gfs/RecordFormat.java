@@ -16,6 +16,7 @@ import org.apache.pekko.util.ByteString;
  * <p>Numbers have their high byte first. The checksum covers the file's id, then the header before
  * it, then the bytes: what once was a record of another file is none here.
  */
+@InternalApi
 public final class RecordFormat {
 
   /** Bytes before those of the record. */
@@ -30,7 +31,6 @@ public final class RecordFormat {
   private RecordFormat() {}
 
   /** The most bytes that a record can have in a file with chunks of this size (§3.3). */
-  @InternalApi
   public static int most(long chunkSize) {
     return (int) Math.min(GfsLimits.PIECE, chunkSize / 4) - HEADER;
   }
@@ -41,7 +41,6 @@ public final class RecordFormat {
    * @param writer a number that no other writer has drawn
    * @param number higher than that of this writer's records before it
    */
-  @InternalApi
   public static void put(ByteBuffer to, long fileId, long writer, long number, ByteString record) {
     int begin = to.position();
     to.putInt(MAGIC).putInt(record.size()).putLong(writer).putLong(number).putInt(0);
@@ -51,7 +50,6 @@ public final class RecordFormat {
   }
 
   /** The checksum that the record which begins there should have. */
-  @InternalApi
   public static int checksum(long fileId, byte[] bytes, int begin, int length) {
     CRC32C crc = new CRC32C();
     crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, fileId));

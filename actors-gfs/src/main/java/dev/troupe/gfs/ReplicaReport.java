@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A replica as its chunkserver has it on disk.
@@ -11,6 +12,7 @@ import dev.troupe.kryo.KryoMessage;
  * @param torn whether the replica has data without checksums behind that length, which may have
  *     been acknowledged
  */
+@InternalApi
 public record ReplicaReport(long handle, long version, long length, boolean torn)
     implements KryoMessage {
 

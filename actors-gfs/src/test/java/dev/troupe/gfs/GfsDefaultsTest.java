@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** An application's own {@link Gfs} need only give whole lists. */
+/** A {@link Gfs} that gives only the whole list of chunks gets the parts for free. */
 class GfsDefaultsTest {
 
   private static Gfs answering(List<?> whole) {
@@ -22,24 +22,13 @@ class GfsDefaultsTest {
   }
 
   @Test
-  void aPartOfAFolderBeginsBehindAName() {
-    Gfs gfs = answering(List.of(file("/z/a"), file("/z/b"), file("/z/c"), file("/z/d")));
-    assertThat(gfs.list("/z", "a", 2).toCompletableFuture().join())
-        .containsExactly(file("/z/b"), file("/z/c"));
-  }
-
-  @Test
   void aPartOfTheChunksEndsWithTheFile() {
     Gfs gfs = answering(List.of(chunk(0), chunk(1), chunk(2)));
     assertThat(gfs.locations("/f", 1, 5).toCompletableFuture().join())
         .containsExactly(chunk(1), chunk(2));
   }
 
-  private static FileStatus file(String path) {
-    return new FileStatus(path, 0, FileKind.PLAIN, 0, 0, 0, 0, 0);
-  }
-
   private static FileChunk chunk(int index) {
-    return new FileChunk(index, 0, 0, List.of(), "");
+    return new FileChunk(index, 0, 0, List.of(), "", 0);
   }
 }

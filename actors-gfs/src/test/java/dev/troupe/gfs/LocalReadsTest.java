@@ -220,7 +220,7 @@ class LocalReadsTest {
     @Override
     public void send(Address to, KryoMessage message) {
       if (message instanceof GfsMessage.Locate ask) {
-        var place = new ChunkPlace(0, 0x46, 1, servers);
+        var place = new ChunkPlace(0, 0x46, 1, servers, false, List.of(), null);
         client.tell(new GfsMessage.Places(ask.id(), FILE, List.of(place)));
       } else if (message instanceof GfsMessage.Read read) {
         client.tell(answer(read));

@@ -38,7 +38,7 @@ class MasterArrivalsTest {
     for (int second = 0; second < seconds; second++) {
       LATE.forEach(name -> world.tellMaster(new NodeReachable(name, reachable)));
       world.sim.runFor(Duration.ofMillis(500));
-      world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0));
+      world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0, null));
       world.sim.runFor(Duration.ofMillis(500));
     }
     return world.answers.subList(before, world.answers.size()).stream()
@@ -73,7 +73,7 @@ class MasterArrivalsTest {
   @Test
   void itWaitsForThoseWhoseFirstHeartbeatCameBeforeTheyKnewTheirRoom() {
     arriveWithoutRoom();
-    world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0));
+    world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0, null));
     world.sim.runFor(Duration.ofMillis(100));
     LATE.forEach(name -> world.servers.get(name).freeBytes = 10L << 30);
 

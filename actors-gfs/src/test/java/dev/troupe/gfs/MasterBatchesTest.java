@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.common.Bundles;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -52,7 +52,7 @@ class MasterBatchesTest {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          return Master.withOwnStandby(
+          return BatchQueue.withOwnStandby(
               new Setup(
                   gfs,
                   watched(network),
@@ -164,13 +164,6 @@ class MasterBatchesTest {
         });
 
     assertThat(sent).anyMatch(GfsMessage.MakeFolder.class::isInstance);
-  }
-
-  @Test
-  void anOlderClientGetsNoBundle() {
-    Address older = SimulatedNetwork.address("client", "gfs-client-0123456789abcdef");
-
-    assertThat(Bundles.takes(older, new GfsMessage.Done(1))).isFalse();
   }
 
   @Test

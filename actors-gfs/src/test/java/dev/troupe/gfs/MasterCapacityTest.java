@@ -17,7 +17,8 @@ class MasterCapacityTest {
   }
 
   private static boolean failsAtOnce(MasterWorld world, long file, long failedVersion) {
-    Refused refused = (Refused) world.ask(id -> new AskLease(client(), id, file, 0, failedVersion));
+    Refused refused =
+        (Refused) world.ask(id -> new AskLease(client(), id, file, 0, failedVersion, null));
     assertThat(refused.why()).isEqualTo(Refusal.NO_ROOM);
     return ClientView.isFinal(refused);
   }

@@ -8,9 +8,9 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.ListFolder;
-import dev.troupe.gfs.GfsMessage.Listing;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -49,7 +49,7 @@ class MasterJournalTest {
 
     @Override
     public void send(Address to, KryoMessage message) {
-      answers.add((Answer) message);
+      answers.addAll(MasterWorld.unbundle(message));
     }
 
     Answer ask(ActorSystem<MasterCommand> master, MasterRequest request)
@@ -112,7 +112,7 @@ class MasterJournalTest {
 
   private static List<FileStatus> list(ActorSystem<MasterCommand> system, Here network)
       throws InterruptedException {
-    Answer answer = network.ask(system, new ListFolder(CLIENT, -1, "/many", "", 10_000));
-    return ((Listing) answer).files();
+    Answer answer = network.ask(system, new ListFolder(CLIENT, -1, "/many", "", 10_000, true));
+    return PackedListing.of(answer).files();
   }
 }

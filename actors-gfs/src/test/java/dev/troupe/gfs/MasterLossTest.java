@@ -99,7 +99,8 @@ class MasterLossTest {
       world.sim.runUntil("it is lost", () -> world.status.chunksLost() == 1, LIMIT);
       Duration began = world.sim.now();
 
-      Refused refused = (Refused) world.ask(id -> new AskLease(client(), id, file.fileId(), 0, 0));
+      Refused refused =
+          (Refused) world.ask(id -> new AskLease(client(), id, file.fileId(), 0, 0, null));
       assertThat(refused.text()).contains("chunk 0 is lost").endsWith("last on " + holder);
 
       world.ask(id -> new Delete(client(), id, "/log", false));

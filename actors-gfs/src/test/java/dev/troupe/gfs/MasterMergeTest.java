@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.gfs.protocol.AttributeMessage;
@@ -37,9 +38,9 @@ class MasterMergeTest {
   }
 
   private List<String> files(String folder) {
-    Answer answer = world.ask(id -> new GfsMessage.ListFolder(client(), id, folder, "", 100));
+    Answer answer = world.ask(id -> new GfsMessage.ListFolder(client(), id, folder, "", 100, true));
     List<String> all = new ArrayList<>();
-    for (FileStatus one : ((GfsMessage.Listing) answer).files()) {
+    for (FileStatus one : PackedListing.of(answer).files()) {
       all.addAll(one.kind() == FileKind.FOLDER ? files(one.path()) : List.of(one.path()));
     }
     return all;

@@ -137,20 +137,6 @@ class MasterQuotasTest {
   }
 
   @Test
-  void theFirstQuotaWaitsForTheUpgrade() {
-    mkdir("/q");
-    world.readQuotas = false;
-    assertThat(refusal(set("/q", 1, 1))).contains("upgrade");
-
-    world.readQuotas = true;
-    set("/q", 1, 1);
-    world.readQuotas = false;
-    world.crashAndRestart("master");
-    set("/q", Quota.UNCHANGED, 5);
-    assertThat(quotas("/q", null).quotas()).containsExactly(new Quota("/q", 1, 5, 0, 1, 0, 0));
-  }
-
-  @Test
   void manyQuotasComeInPages() {
     for (int i = 100; i < 301; i++) {
       mkdir("/home/" + i);

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.ListFolder;
-import dev.troupe.gfs.GfsMessage.Listing;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Rename;
+import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.WholeCheckpoints;
 import java.time.Duration;
@@ -46,7 +46,8 @@ class MasterRecoveryTest {
   }
 
   private static List<FileStatus> list(MasterWorld world, String path) {
-    return ((Listing) world.ask(id -> new ListFolder(client(), id, path, "", 100))).files();
+    return PackedListing.of(world.ask(id -> new ListFolder(client(), id, path, "", 100, true)))
+        .files();
   }
 
   @Test

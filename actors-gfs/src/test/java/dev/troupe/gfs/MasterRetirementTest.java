@@ -129,7 +129,7 @@ class MasterRetirementTest {
       world.servers.get("s2").freeBytes = 0;
       world.sim.runFor(Duration.ofSeconds(7));
       long file = world.draft(1).fileId();
-      world.tell(id -> new GfsMessage.AskLease(client(), id, file, 0, 0));
+      world.tell(id -> new GfsMessage.AskLease(client(), id, file, 0, 0, null));
       world.servers.get("s2").freeBytes = slow.freeBytes;
       world.sim.runFor(Duration.ofMillis(100));
 
@@ -153,7 +153,9 @@ class MasterRetirementTest {
       assertThat(nodes(moved.replicas())).containsExactly(other);
 
       world.sim.node(other).crash();
-      assertThat(world.ask(id -> new GfsMessage.AskLease(client(), id, file, 0, moved.version())))
+      assertThat(
+              world.ask(
+                  id -> new GfsMessage.AskLease(client(), id, file, 0, moved.version(), null)))
           .isInstanceOf(Refused.class);
     }
   }

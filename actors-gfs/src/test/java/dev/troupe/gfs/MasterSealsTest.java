@@ -7,14 +7,12 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.Leased;
-import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Snapshot;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +61,7 @@ class MasterSealsTest {
   void whoWaitsForALeaseWhileTheChunkIsSealedDoesNotGetIt() {
     grow(100);
     world.servers.values().forEach(server -> server.deaf = TakeVersion.class::isInstance);
-    long asked = world.tell(id -> new AskLease(client(), id, log, 0, lease.version()));
+    long asked = world.tell(id -> new AskLease(client(), id, log, 0, lease.version(), null));
     snapshot();
     world.sim.runFor(Duration.ofSeconds(2));
     assertThat(world.answers)
@@ -81,22 +79,10 @@ class MasterSealsTest {
   @Test
   void writersGoOnWhenTheClientOfASnapshotHasGone() {
     askForSnapshot();
-    assertThat(why(world.ask(id -> new AskLease(client(), id, log, 0, 0))))
+    assertThat(why(world.ask(id -> new AskLease(client(), id, log, 0, 0, null))))
         .isEqualTo(Refusal.NOT_YET);
     world.sim.runFor(Duration.ofSeconds(4));
-    assertThat(world.ask(id -> new AskLease(client(), id, log, 0, 0))).isInstanceOf(Leased.class);
-  }
-
-  @Test
-  void anOlderClientNeitherReadsNorExtendsTheSnapshotOfRecords() {
-    grow(100);
-    long copy = snapshot().fileId();
-    assertThat(
-            List.of(
-                world.ask(id -> new Locate(client(), id, copy, 0, 1, false, false)),
-                world.ask(id -> new AskLease(client(), id, copy, 0, 0, "/copy", false))))
-        .allSatisfy(answer -> assertThat(((Refused) answer).text()).contains("newer client"));
-    assertThat(world.ask(id -> new Locate(client(), id, log, 0, 1, false, false)))
-        .isInstanceOf(GfsMessage.Places.class);
+    assertThat(world.ask(id -> new AskLease(client(), id, log, 0, 0, null)))
+        .isInstanceOf(Leased.class);
   }
 }

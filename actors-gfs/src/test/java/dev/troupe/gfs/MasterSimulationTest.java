@@ -102,7 +102,7 @@ class MasterSimulationTest {
             : List.copyOf(leases.values()).get(world.sim.random().nextInt(leases.size()));
     if (lease == null || world.sim.random().nextInt(4) == 0 || !append(lease)) {
       long failed = lease == null ? 0 : lease.version();
-      world.tell(id -> new AskLease(client(), id, file, 0, failed));
+      world.tell(id -> new AskLease(client(), id, file, 0, failed, null));
     }
   }
 

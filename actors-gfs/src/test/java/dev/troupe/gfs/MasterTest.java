@@ -19,6 +19,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;
+import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,8 @@ class MasterTest {
 
       Status stat = (Status) world.ask(id -> new Stat(client(), id, "/texts/one"));
       assertThat(stat.file().length()).isEqualTo(77);
-      Listing listing = (Listing) world.ask(id -> new ListFolder(client(), id, "/", "", 10));
+      Listing listing =
+          PackedListing.of(world.ask(id -> new ListFolder(client(), id, "/", "", 10, true)));
       assertThat(listing.files()).extracting(FileStatus::path).containsExactly("/texts");
       Places places = (Places) world.ask(id -> new Locate(client(), id, draft.fileId(), 0, 10));
       assertThat(places.chunks()).hasSize(1);
@@ -59,10 +61,10 @@ class MasterTest {
               id -> new Stat(client(), id, null),
               id -> new MakeFolder(client(), id, null),
               id -> new Rename(client(), id, "/log", null, true),
-              id -> new ListFolder(client(), id, "/", null, 5),
+              id -> new ListFolder(client(), id, "/", null, 5, true),
               id -> new Locate(client(), id, file, -1, 5),
-              id -> new AskLease(client(), id, file, 7, 0),
-              id -> new AskLease(client(), id, file, -1, 0),
+              id -> new AskLease(client(), id, file, 7, 0, null),
+              id -> new AskLease(client(), id, file, -1, 0, null),
               id -> new Publish(client(), id, file, "/log", 5, true))) {
         assertThat(world.ask(senseless)).isInstanceOf(Refused.class);
       }
@@ -79,7 +81,7 @@ class MasterTest {
       FileStatus draft = world.draft();
       world.lease(draft.fileId(), 0, 0);
       world.servers.values().forEach(server -> server.deaf = order -> true);
-      world.tell(id -> new AskLease(client(), id, draft.fileId(), 1, 0));
+      world.tell(id -> new AskLease(client(), id, draft.fileId(), 1, 0, null));
       world.sim.runFor(Duration.ofSeconds(1));
       Status published = (Status) world.publish(draft.fileId(), "/a", 5);
       assertThat(published.file().chunks()).isEqualTo(1);
@@ -114,7 +116,7 @@ class MasterTest {
       world.lease(file, 0, 0);
       world.publish(file, "/a", 5);
       for (int chunk : List.of(0, 1)) {
-        assertThat(world.ask(id -> new AskLease(client(), id, file, chunk, 0)))
+        assertThat(world.ask(id -> new AskLease(client(), id, file, chunk, 0, null)))
             .isInstanceOfSatisfying(
                 Refused.class, refused -> assertThat(refused.text()).contains("never changed"));
       }
@@ -129,7 +131,7 @@ class MasterTest {
       long draft = world.draft().fileId();
       world.lease(draft, 0, 0);
       world.servers.values().forEach(server -> server.deaf = order -> true);
-      long asked = world.tell(id -> new AskLease(client(), id, draft, 1, 0));
+      long asked = world.tell(id -> new AskLease(client(), id, draft, 1, 0, null));
       world.sim.runFor(Duration.ofSeconds(1));
       world.publish(draft, "/a", 5);
       world.sim.runFor(Duration.ofSeconds(12));
@@ -159,7 +161,7 @@ class MasterTest {
       assertNoRoom(world.ask(id -> new OpenDraft(client(), id, 0, 0)));
       assertNoRoom(world.ask(id -> new CreateRecords(client(), id, "/more", 0, 0)));
       assertNoRoom(world.publish(draft, "/new/file", 0));
-      assertNoRoom(world.ask(id -> new AskLease(client(), id, log, 3, 0)));
+      assertNoRoom(world.ask(id -> new AskLease(client(), id, log, 3, 0, null)));
       assertThat(world.publish(draft, "/a/file", 0)).isInstanceOf(Status.class);
 
       world.ask(id -> new Delete(client(), id, "/a", true, true));

@@ -10,6 +10,7 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Status;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -19,7 +20,6 @@ import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -46,20 +46,12 @@ public final class MasterWorld implements AutoCloseable {
   /** The lowest limit of the other voters. */
   int mostFiles = Integer.MAX_VALUE;
 
-  /** Whether all nodes run a release with quotas. */
-  boolean readQuotas = true;
-
   private final Peers peers =
       new Peers() {
 
         @Override
         public List<String> expected() {
           return expected;
-        }
-
-        @Override
-        public Optional<String> refusalOfQuotas() {
-          return readQuotas ? Optional.empty() : Optional.of("upgrade n2");
         }
 
         @Override
@@ -84,7 +76,7 @@ public final class MasterWorld implements AutoCloseable {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          return Master.withOwnStandby(
+          return BatchQueue.withOwnStandby(
               new Setup(
                   gfs, network, network, world.random(), now -> status = now, peers, Runnable::run),
               Standby.create(gfs, world.random()));
@@ -92,7 +84,7 @@ public final class MasterWorld implements AutoCloseable {
     sim.node(
         "client",
         world -> {
-          world.network().register("client", message -> answers.add((Answer) message));
+          world.network().register("client", message -> answers.addAll(unbundle(message)));
           return Behaviors.<GfsMessage.ToMaster>receiveMessage(
               ask -> {
                 world.network().send("master", GfsActors.MASTER, ask);
@@ -157,6 +149,11 @@ public final class MasterWorld implements AutoCloseable {
         .orElse(null);
   }
 
+  /** The answers in one message of the master. */
+  public static List<Answer> unbundle(Object message) {
+    return message instanceof GfsMessage.Answers bundle ? bundle.all() : List.of((Answer) message);
+  }
+
   public static Address client() {
     return CLIENT;
   }
@@ -198,7 +195,8 @@ public final class MasterWorld implements AutoCloseable {
   }
 
   public Lease lease(long fileId, int chunk, long failedVersion) {
-    return ((Leased) ask(id -> new AskLease(CLIENT, id, fileId, chunk, failedVersion))).lease();
+    return ((Leased) ask(id -> new AskLease(CLIENT, id, fileId, chunk, failedVersion, null)))
+        .lease();
   }
 
   public Answer publish(long fileId, String path, long length) {

@@ -13,17 +13,16 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param part how much of its work is behind it, from 0 to 1
  * @param steps grows with everything that it does; as long as it stands still, so does the attempt
- * @param lengths of a map task that is ready: bytes of its output for each reduce task; none in the
- *     current format
+ * @param lengths always empty
  * @param counters of a task that is ready
  * @param fault of one that has failed; null otherwise
- * @param missing of a reduce task: map tasks whose output it cannot get where it was told to. Of
- *     one that has failed on damaged output: the attempt that had made it
- * @param fetches whether it is a reduce task of the current format that lacks some input, and so
- *     needs no slot yet
+ * @param missing of a reduce task: map tasks whose output it cannot get. Of one that has failed on
+ *     damaged output: the attempt that had made it
+ * @param fetches whether it is a reduce task that lacks some input, and so needs no slot yet
  * @param known of one that fetches: the last version of {@link MapReduceMessage.OutputsAt} that it
  *     has got
  */
+@InternalApi
 @Growing
 public record AttemptReport(
     AttemptId id,
@@ -40,19 +39,6 @@ public record AttemptReport(
 
   /** A worker's report must fit into one message. */
   @InternalApi public static final int MOST_MISSING = 256;
-
-  /** Of an attempt that does not fetch from nodes. */
-  public AttemptReport(
-      AttemptId id,
-      AttemptState state,
-      double part,
-      long steps,
-      long[] lengths,
-      SortedMap<String, Long> counters,
-      Fault fault,
-      List<MissingOutput> missing) {
-    this(id, state, part, steps, lengths, counters, fault, missing, false, 0);
-  }
 
   /**
    * Output of a map task that a reduce task needs and does not get.

@@ -1,8 +1,10 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Where an attempt is, as its worker tells it. */
+@InternalApi
 public enum AttemptState implements KryoMessage {
   /** It fetches its input, or runs. */
   RUNNING,

@@ -62,6 +62,7 @@ import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
 /** Jobs read from GFS and write to it. */
+@InternalApi
 public final class GfsJobFiles implements JobFiles {
 
   private static final int PIECE = 256 << 10;
@@ -83,25 +84,21 @@ public final class GfsJobFiles implements JobFiles {
     this.system = system;
   }
 
-  @InternalApi
   public ShortCircuit shortCircuit(LocalDisk disk) {
     return new ShortCircuit(gfs, system, disk);
   }
 
   @Override
-  @InternalApi
   public Optional<Login> owner(String job) {
     return JobOwner.of(job).map(id -> Users.get(system).named(id));
   }
 
   @Override
-  @InternalApi
   public JobFiles forJob(String job) {
     return owner(job).map(user -> confined(user, Optional.of(job), FileIds.TRUSTED)).orElse(this);
   }
 
   @Override
-  @InternalApi
   public JobFiles forCodeOf(String job) {
     return owner(job)
         .map(user -> confined(user, Optional.empty(), FileIds.recent(RECENT_IDS)))
@@ -125,7 +122,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<InputListing> listing(List<String> paths) {
     return translated(
         GfsTree.watch(gfs, paths)
@@ -157,7 +153,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<Split> pin(String path) {
     return translated(
         gfs.stat(path)
@@ -200,7 +195,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<OptionalLong> lastChange(String folder) {
     return translated(
         orIfMissing(
@@ -222,13 +216,11 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<byte[]> head(Split split, int bytes) {
     return translated(whole(splits.read(split, 0, bytes)).thenApply(ByteString::toArray));
   }
 
   @Override
-  @InternalApi
   public CompletionStage<byte[]> read(Split bytes) {
     return translated(
         splits
@@ -388,7 +380,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<Done> fetch(Split file, Path to) {
     return toFile(splits.read(file, 0, Long.MAX_VALUE), to);
   }
@@ -413,13 +404,11 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public boolean knowsLists() {
     return true;
   }
 
   @Override
-  @InternalApi
   public CompletionStage<Done> write(String path, byte[] bytes) {
     return translated(
         Source.single(ByteString.fromArrayUnsafe(bytes))
@@ -455,7 +444,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<FolderVersion> version(String folder) {
     return translated(
         orIfMissing(
@@ -467,7 +455,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
     return translated(gfs.merge(merge));
   }
@@ -483,7 +470,6 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
-  @InternalApi
   public CompletionStage<Done> chargeTo(String output, String folder) {
     return translated(
         gfs.quotas(output)

@@ -28,6 +28,7 @@ import org.apache.pekko.annotation.InternalApi;
  * What MapReduce needs of the file system that holds its input and its output. No method blocks;
  * stages fail with a {@link JobFilesException}. Safe for all threads.
  */
+@InternalApi
 public interface JobFiles {
 
   /**
@@ -39,19 +40,16 @@ public interface JobFiles {
   record InputFile(String path, long length, long chunkBytes) {}
 
   /** The user whose rights a job has; empty for an administrator's job. */
-  @InternalApi
   default Optional<Login> owner(String job) {
     return Optional.empty();
   }
 
   /** These files as the registry, a coordinator or a worker may use them for a job. */
-  @InternalApi
   default JobFiles forJob(String job) {
     return this;
   }
 
   /** These files as the job's own code may use them, which can name any path and id. */
-  @InternalApi
   default JobFiles forCodeOf(String job) {
     return this;
   }
@@ -60,7 +58,6 @@ public interface JobFiles {
   CompletionStage<List<InputFile>> inputs(List<String> paths);
 
   /** The same, with what was left out. */
-  @InternalApi
   default CompletionStage<InputListing> listing(List<String> paths) {
     return inputs(paths)
         .thenApply(
@@ -82,13 +79,11 @@ public interface JobFiles {
   /**
    * Whether it can {@link #write} a {@link FileList}, and fetch the splits that are part of one.
    */
-  @InternalApi
   default boolean knowsLists() {
     return false;
   }
 
   /** Writes a file from memory, in place of what is there. It appears whole or not at all. */
-  @InternalApi
   default CompletionStage<Done> write(String path, byte[] bytes) {
     return CompletableFuture.failedStage(
         new JobFilesException(true, path + ": the file system takes only local files", null));
@@ -104,13 +99,11 @@ public interface JobFiles {
   CompletionStage<byte[]> head(String path, int bytes);
 
   /** Reads from the very file that a split was planned for. */
-  @InternalApi
   default CompletionStage<byte[]> head(Split split, int bytes) {
     return head(split.path(), bytes);
   }
 
   /** Exactly the bytes of a short split; fewer if its file ends before. */
-  @InternalApi
   default CompletionStage<byte[]> read(Split bytes) {
     return CompletableFuture.failedStage(
         new JobFilesException(true, bytes.path() + ": the file system reads no ranges", null));
@@ -137,13 +130,11 @@ public interface JobFiles {
   CompletionStage<Done> fetch(String path, Path to);
 
   /** Fetches a file as {@link #pin} has found it. */
-  @InternalApi
   default CompletionStage<Done> fetch(Split file, Path to) {
     return fetch(file.path(), to);
   }
 
   /** The id and the length that a file has now; both are 0 if the file system has no ids. */
-  @InternalApi
   default CompletionStage<Split> pin(String path) {
     return CompletableFuture.completedFuture(FileList.whole(path, 0));
   }
@@ -164,14 +155,12 @@ public interface JobFiles {
   CompletionStage<Done> move(String from, String to, boolean overwrite);
 
   /** Tells later whether a folder has changed. */
-  @InternalApi
   default CompletionStage<FolderVersion> version(String folder) {
     return CompletableFuture.failedStage(
         new JobFilesException(true, folder + ": the file system has no write modes", null));
   }
 
   /** Moves a folder's content into another, in one step. */
-  @InternalApi
   default CompletionStage<FolderMerge.Outcome> merge(FolderMerge merge) {
     return CompletableFuture.failedStage(
         new JobFilesException(true, merge.to() + ": the file system has no write modes", null));
@@ -190,7 +179,6 @@ public interface JobFiles {
    * Lets a job's or chain's own folder count towards the quotas of its output, if that has any. The
    * work then fails as soon as it has written too much.
    */
-  @InternalApi
   default CompletionStage<Done> chargeTo(String output, String folder) {
     return CompletableFuture.completedFuture(Done.getInstance());
   }
@@ -202,7 +190,6 @@ public interface JobFiles {
    * The time of day, in milliseconds, of the newest file or folder in a folder, or of the folder if
    * it is empty. None if it is not there, or the file system has no times.
    */
-  @InternalApi
   default CompletionStage<OptionalLong> lastChange(String folder) {
     return CompletableFuture.completedFuture(OptionalLong.empty());
   }

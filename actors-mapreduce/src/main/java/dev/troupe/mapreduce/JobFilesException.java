@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Something was not done with a file; the message names it, and why. */
+@InternalApi
 public final class JobFilesException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -19,14 +20,12 @@ public final class JobFilesException extends RuntimeException {
   }
 
   /** What to tell people after a stage has failed. */
-  @InternalApi
   public static String text(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }
 
   /** Whether it is of no use to try again, after a stage has failed with this. */
-  @InternalApi
   public static boolean isLasting(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof JobFilesException refused && refused.lasting;

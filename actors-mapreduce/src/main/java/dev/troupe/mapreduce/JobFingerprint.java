@@ -17,8 +17,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class JobFingerprint {
 
-  /** Of a job that an older release has accepted. */
-  static final long UNKNOWN = 0;
+  /** Of a job that was stored without one. */
+  public static final long UNKNOWN = 0;
 
   private JobFingerprint() {}
 

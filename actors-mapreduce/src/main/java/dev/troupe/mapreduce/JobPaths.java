@@ -6,9 +6,11 @@ import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Where a job has what it needs in the file system while it runs. */
+@InternalApi
 public final class JobPaths {
 
   /** Has a folder for each job that runs, of its id, and one for each chain. */
@@ -16,10 +18,11 @@ public final class JobPaths {
 
   private static final String ID = "[A-Za-z0-9_.-]{1,80}";
 
+  private static final String SKIPPED = "_skipped-";
+
   private JobPaths() {}
 
   /** A job's id is the name of folders. */
-  @InternalApi
   public static boolean isId(String job) {
     return job.matches(ID) && !job.startsWith(".");
   }
@@ -29,19 +32,29 @@ public final class JobPaths {
     return ROOT + "/" + job;
   }
 
+  /** Has the lists of the job's skipped records, and outlasts the job. */
+  public static String skipped(String job) {
+    return folder(SKIPPED + job);
+  }
+
+  /** The job whose skipped records a folder of {@link #ROOT} has. */
+  public static Optional<String> skippedBy(String folderName) {
+    return folderName.startsWith(SKIPPED)
+        ? Optional.of(folderName.substring(SKIPPED.length()))
+        : Optional.empty();
+  }
+
   /** The classes that the job brings. */
   public static String jar(String job) {
     return folder(job) + "/job.jar";
   }
 
   /** What an attempt has written of the output, and no coordinator has settled. */
-  @InternalApi
   public static String draft(AttemptId attempt) {
     return folder(attempt.job()) + "/drafts/" + attempt.task() + "-" + attempt.attempt();
   }
 
   /** Becomes the job's output folder, at once and whole, when its last part is there. */
-  @InternalApi
   public static String output(String job) {
     return folder(job) + "/output";
   }
@@ -51,7 +64,6 @@ public final class JobPaths {
   }
 
   /** Where a part belongs, with the suffix of the job's compression. */
-  @InternalApi
   public static String part(String job, JobSpec spec, TaskId task) {
     return part(job, task) + OutputPacking.suffix(spec);
   }

@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.coordinator.Coordinator;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.leftover.Cleaner;
+import dev.troupe.mapreduce.migration.Submissions;
 import dev.troupe.mapreduce.owner.JobAudit;
 import dev.troupe.mapreduce.registry.Admission;
 import dev.troupe.mapreduce.registry.Admission.Accept;
@@ -28,6 +29,7 @@ import dev.troupe.mapreduce.registry.Admission.Decision;
 import dev.troupe.mapreduce.registry.Admission.Refuse;
 import dev.troupe.mapreduce.registry.Answers;
 import dev.troupe.mapreduce.registry.Chains;
+import dev.troupe.mapreduce.registry.CommandRules;
 import dev.troupe.mapreduce.registry.Coordinators;
 import dev.troupe.mapreduce.registry.JobPlan;
 import dev.troupe.mapreduce.registry.JobStatuses;
@@ -47,7 +49,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -67,6 +68,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * Takes jobs, gives each its {@link Coordinator}, and passes on to the coordinators what workers
  * report. It is on one node; jobs that had not ended when that crashed go on when it is back.
  */
+@InternalApi
 public final class JobRegistry
     extends MastersBehavior<JobRegistry.Command, OfRegistry, RegistryState> {
 
@@ -130,8 +132,7 @@ public final class JobRegistry
       NodeClock clock,
       Network network,
       JobFiles files,
-      Consumer<RegistryStatus> watch,
-      Supplier<Optional<String>> refusalOfNewJobs) {
+      Consumer<RegistryStatus> watch) {
     super(context, Command.class, "mapreduce-registry");
     this.settings = settings;
     this.clock = clock;
@@ -141,7 +142,7 @@ public final class JobRegistry
     this.answers = new Answers(network, standing);
     this.workers = new KnownWorkers(clock, settings);
     this.pipelines = new RunningPipelines(clock);
-    this.admission = new Admission(settings.limits(), clock, files, workers, refusalOfNewJobs);
+    this.admission = new Admission(settings.limits(), clock, files, workers);
     this.cleaner =
         new Cleaner<>(
             context, timers, Cleaning::new, settings, clock, files, admission::isPlanning);
@@ -168,35 +169,11 @@ public final class JobRegistry
       Network network,
       JobFiles files,
       Consumer<RegistryStatus> watch) {
-    return create(settings, clock, network, files, watch, Optional::empty);
-  }
-
-  /**
-   * The same in a cluster with a version.
-   *
-   * @param refusalOfNewJobs why that allows no job yet that nodes of 0.5 would run wrongly
-   */
-  @InternalApi
-  public static Behavior<Command> create(
-      MapReduceSettings settings,
-      NodeClock clock,
-      Network network,
-      JobFiles files,
-      Consumer<RegistryStatus> watch,
-      Supplier<Optional<String>> refusalOfNewJobs) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
                 context ->
-                    new JobRegistry(
-                            context,
-                            timers,
-                            settings,
-                            clock,
-                            network,
-                            files,
-                            watch,
-                            refusalOfNewJobs)
+                    new JobRegistry(context, timers, settings, clock, network, files, watch)
                         .guarded()));
   }
 
@@ -274,8 +251,10 @@ public final class JobRegistry
       watch.accept(new RegistryStatus(state.jobs().size() - state.waiting(), state.waiting()));
     } else if (message instanceof NodeReachable hint && !hint.reachable()) {
       coordinators.tellAll(new Coordinator.NodeLost(hint.node()));
+    } else if (message instanceof Submit step && !CommandRules.maySubmit(state, step.job())) {
+      answers.refuse(step, false, ChainJob.STALE);
     } else if (message instanceof Submit submit) {
-      onSubmit(state, submit);
+      onSubmit(state, Submissions.unmarked(submit));
     } else if (message instanceof KillJob kill) {
       return onKill(state, kill);
     } else if (message instanceof FromDriver from) {
@@ -298,7 +277,7 @@ public final class JobRegistry
     List<String> all = List.copyOf(ids);
     for (WorkerReport report : reports) {
       network.send(
-          report.worker(), new ReportSeen(report.life(), report.number(), all, JobFormat.CURRENT));
+          report.worker(), new ReportSeen(report.life(), report.number(), all, JobFormat.OF_JOBS));
     }
   }
 
@@ -338,10 +317,7 @@ public final class JobRegistry
     }
     JobAccepted accepted = accept.job();
     Runnable audit =
-        () ->
-            audit(
-                submit.replyTo(),
-                by -> JobAudit.started(by, submit.job(), VersionMark.remove(submit.spec())));
+        () -> audit(submit.replyTo(), by -> JobAudit.started(by, submit.job(), submit.spec()));
     if (ChainJob.is(accepted.spec())) {
       return Effect()
           .persist(accepted)
@@ -395,6 +371,10 @@ public final class JobRegistry
   }
 
   private Effect<OfRegistry, RegistryState> onDriver(RegistryState state, FromDriver from) {
+    if (chains.mustWait(from)) {
+      answers.refuse(from, true, "no worker has reported yet");
+      return Effect().none();
+    }
     Chains.Outcome outcome = chains.onCall(state, from);
     if (outcome.step().isPresent()) {
       onSubmit(state, outcome.step().get());
@@ -418,6 +398,8 @@ public final class JobRegistry
     } else if (event instanceof JobEnded) {
       answers.tellEnd(state, event.job());
       cleaner.tidyUp();
+    } else if (event instanceof JobAccepted) {
+      context.getSelf().tell(CheckChains.INSTANCE);
     }
   }
 
@@ -487,7 +469,8 @@ public final class JobRegistry
   private Effect<OfRegistry, RegistryState> onKill(RegistryState state, KillJob kill) {
     RegisteredJob job = state.jobs().get(kill.job());
     RegisteredChain chain = state.chains().get(kill.job());
-    List<OfRegistry> events = chain == null ? List.of() : chains.kill(state, chain);
+    List<OfRegistry> events =
+        chain == null ? CommandRules.kill(state, kill.job()) : chains.kill(state, chain);
     if (job != null && !job.killed()) {
       events = JobStatuses.killing(job, clock.wallMillis());
     }

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A coordinator's state in the current format, as it is saved: 8 bytes for a map task.
+ * A coordinator's state, as it is saved: 8 bytes for a map task.
  *
  * @param lost finished map tasks whose output is gone
  * @param reduces the numbers of those that are done

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
@@ -20,7 +22,10 @@ import org.apache.pekko.annotation.InternalApi;
  * @param error why it has failed, with the stack trace of the user's own code; empty if it has not
  * @param acceptedMillis time of day at which it was accepted
  * @param endedMillis time of day at which it ended; 0 before
+ * @param inputs the paths and patterns that it was given; of many only the first
+ * @param omittedInputs how many further ones it has
  */
+@Growing
 public record JobStatus(
     String job,
     String name,
@@ -33,11 +38,74 @@ public record JobStatus(
     SortedMap<String, Long> counters,
     String error,
     long acceptedMillis,
-    long endedMillis)
+    long endedMillis,
+    List<String> inputs,
+    int omittedInputs)
     implements KryoMessage {
+
+  /** The registry keeps thousands of statuses, and sends them all in one list. */
+  private static final int MAX_INPUT_CHARS = 1_000;
 
   /** The error of a job that was killed. */
   @InternalApi public static final String KILLED = "killed";
+
+  /** A status that names no inputs. */
+  public JobStatus(
+      String job,
+      String name,
+      String outputFolder,
+      JobPhase phase,
+      TaskCount maps,
+      TaskCount reduces,
+      int workers,
+      int failures,
+      SortedMap<String, Long> counters,
+      String error,
+      long acceptedMillis,
+      long endedMillis) {
+    this(
+        job,
+        name,
+        outputFolder,
+        phase,
+        maps,
+        reduces,
+        workers,
+        failures,
+        counters,
+        error,
+        acceptedMillis,
+        endedMillis,
+        List.of(),
+        0);
+  }
+
+  /** This status with as many of these inputs as it has room for. */
+  @InternalApi
+  public JobStatus withInputs(List<String> all) {
+    int count = 0;
+    for (long chars = 0; count < all.size(); count++) {
+      chars += all.get(count).length() + 1;
+      if (chars > MAX_INPUT_CHARS) {
+        break;
+      }
+    }
+    return new JobStatus(
+        job,
+        name,
+        outputFolder,
+        phase,
+        maps,
+        reduces,
+        workers,
+        failures,
+        counters,
+        error,
+        acceptedMillis,
+        endedMillis,
+        List.copyOf(all.subList(0, count)),
+        all.size() - count);
+  }
 
   /** This status with other counters. */
   @InternalApi
@@ -70,6 +138,8 @@ public record JobStatus(
         newCounters,
         newError,
         acceptedMillis,
-        endedMillis);
+        endedMillis,
+        inputs,
+        omittedInputs);
   }
 }

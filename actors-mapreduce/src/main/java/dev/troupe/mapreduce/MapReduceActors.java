@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.AttemptId;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Under which names the participants are registered at the network of their nodes. */
+@InternalApi
 public final class MapReduceActors {
 
   /** Takes jobs, on the one node whose coordinators run them. */
@@ -22,7 +23,6 @@ public final class MapReduceActors {
   @InternalApi public static final String LOGS = "mapreduce-logs";
 
   /** One run of a reduce task, while it fetches its input. */
-  @InternalApi
   public static String attempt(AttemptId id) {
     return "mapreduce-" + id;
   }

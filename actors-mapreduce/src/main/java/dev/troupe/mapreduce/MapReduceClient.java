@@ -12,7 +12,6 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.DriverCall;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +33,7 @@ public final class MapReduceClient {
    *
    * @param repeater an actor of {@link RequestRepeater#create}
    */
+  @InternalApi
   public MapReduceClient(ActorRef<RequestRepeater.Command> repeater) {
     this.repeater = repeater;
   }
@@ -48,8 +48,7 @@ public final class MapReduceClient {
    *     is done and its result is still there
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
-    JobSpec sent = VersionMark.addIfNeeded(job, spec);
-    return one((replyTo, id) -> new Submit(replyTo, id, job, sent));
+    return one((replyTo, id) -> new Submit(replyTo, id, job, spec));
   }
 
   /** How a job stands. */
@@ -63,10 +62,7 @@ public final class MapReduceClient {
    * stage ends the waiting, and not the job.
    */
   public CompletionStage<JobStatus> whenEnded(String job) {
-    CompletionStage<JobStatus> end =
-        statusIn(ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded));
-    end.thenAccept(ended -> InputWarnings.logged(job, ended.counters()));
-    return end;
+    return statusIn(ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded));
   }
 
   private static boolean hasEnded(ToClient answer) {

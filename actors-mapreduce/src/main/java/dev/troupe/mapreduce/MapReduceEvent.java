@@ -3,8 +3,9 @@ package dev.troupe.mapreduce;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What survives a crash of the node that coordinates. */
+@InternalApi
 public sealed interface MapReduceEvent extends KryoMessage {
 
   /** Of the registry of jobs. */
@@ -24,9 +26,9 @@ public sealed interface MapReduceEvent extends KryoMessage {
   /**
    * A job is to be run.
    *
-   * @param splits one for each map task (§3.1, step 1), unless they are packed
-   * @param format of its coordinator's journal and orders; 0 for that of release 0.2
-   * @param packed the splits, if the job has the current format; else null
+   * @param splits empty, except as {@code StoredJobs} finds it
+   * @param format {@link JobFormat#OF_JOBS}
+   * @param packed the splits, one for each map task (§3.1, step 1)
    * @param fingerprint a hash of the job as it was submitted; 0 if that is not known
    */
   @Growing
@@ -40,18 +42,6 @@ public sealed interface MapReduceEvent extends KryoMessage {
       long fingerprint)
       implements OfRegistry {
 
-    /** Without a fingerprint. */
-    public JobAccepted(
-        String job, JobSpec spec, List<Split> splits, long millis, int format, byte[] packed) {
-      this(job, spec, splits, millis, format, packed, JobFingerprint.UNKNOWN);
-    }
-
-    /** In the format of release 0.2. */
-    public JobAccepted(String job, JobSpec spec, List<Split> splits, long millis) {
-      this(job, spec, splits, millis, 0, null);
-    }
-
-    @InternalApi
     public JobAccepted withFingerprint(long known) {
       return new JobAccepted(job, spec, splits, millis, format, packed, known);
     }
@@ -63,17 +53,10 @@ public sealed interface MapReduceEvent extends KryoMessage {
    * @param driver of a chain, which has no coordinator; else null
    */
   @Growing
-  record JobStarted(String job, int coordinator, @InternalApi RegisteredChain.Driver driver)
-      implements OfRegistry {
+  record JobStarted(String job, int coordinator, ChainDriver driver) implements OfRegistry {
 
-    /** Of a job that is no chain. */
-    public JobStarted(String job, int coordinator) {
-      this(job, coordinator, null);
-    }
-
-    /** For release 0.4, which would stop at an event of another type, the chain still waits. */
-    @InternalApi
-    public static JobStarted of(String chain, RegisteredChain.Driver driver) {
+    /** A chain has a new driver, or its driver commits. */
+    public static JobStarted of(String chain, ChainDriver driver) {
       return new JobStarted(chain, RegisteredJob.WAITS, driver);
     }
   }
@@ -93,7 +76,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
   /**
    * An attempt's output is the map task's.
    *
-   * @param lengths bytes for each reduce task; none in the current format
+   * @param lengths always empty
    */
   record MapFinished(
       int map, int attempt, Address worker, long[] lengths, SortedMap<String, Long> counters)

@@ -5,9 +5,11 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.migration.CoordinatorSnapshot;
 import dev.troupe.mapreduce.registry.AttemptChange;
 import dev.troupe.mapreduce.registry.HistoryState;
 import dev.troupe.mapreduce.task.AttemptId;
@@ -15,8 +17,10 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskProgress;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages and events. Each is for life. */
+@InternalApi
 public final class MapReduceKryo implements KryoModule {
 
   @Override
@@ -44,7 +48,7 @@ public final class MapReduceKryo implements KryoModule {
     table.add(389, TaskProgress.class);
     table.add(390, JobKey.class);
     table.add(391, RegisteredChain.class);
-    table.add(392, RegisteredChain.Driver.class);
+    table.add(392, ChainDriver.class);
     table.add(393, RegisteredChain.Step.class);
     table.add(394, DriverCall.class);
     table.add(395, DriverCall.Kind.class);
@@ -52,13 +56,13 @@ public final class MapReduceKryo implements KryoModule {
     table.add(397, MapReduceMessage.FromDriver.class);
     table.add(398, TaskLog.class);
     // From 400: what coordinator, workers and clients say to each other.
+    // 406, 418 and 420 to 422 are retired.
     table.add(400, JobPhase.class);
     table.add(401, JobStatus.class);
     table.add(402, TaskCount.class);
     table.add(403, AttemptState.class);
     table.add(404, AttemptReport.class);
     table.add(405, AttemptReport.MissingOutput.class);
-    table.add(406, MapOutput.class);
     table.add(407, MapReduceMessage.Submit.class);
     table.add(408, MapReduceMessage.AskJob.class);
     table.add(409, MapReduceMessage.ListJobs.class);
@@ -70,11 +74,7 @@ public final class MapReduceKryo implements KryoModule {
     table.add(415, MapReduceMessage.ReportSeen.class);
     table.add(416, MapReduceMessage.RunMap.class);
     table.add(417, MapReduceMessage.RunReduce.class);
-    table.add(418, MapReduceMessage.OutputsMoved.class);
     table.add(419, MapReduceMessage.Settle.class);
-    table.add(420, MapReduceMessage.ReadOutput.class);
-    table.add(421, MapReduceMessage.OutputPiece.class);
-    table.add(422, MapReduceMessage.NoOutput.class);
     table.add(423, MapReduceMessage.NodeReachable.class);
     table.add(424, MapReduceEvent.JobAccepted.class);
     table.add(425, MapReduceEvent.JobStarted.class);

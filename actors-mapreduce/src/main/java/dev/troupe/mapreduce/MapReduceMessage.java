@@ -14,7 +14,6 @@ import dev.troupe.net.Bulk;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -22,6 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
  * what they ask; workers tell again and again how all their attempts stand, and coordinators answer
  * with what they want otherwise: nothing depends on a single message.
  */
+@InternalApi
 public sealed interface MapReduceMessage extends KryoMessage {
 
   /** To the registry of jobs, which passes on to the coordinators what is theirs. */
@@ -35,12 +35,6 @@ public sealed interface MapReduceMessage extends KryoMessage {
     /** Of the request that is answered. */
     long id();
   }
-
-  /** To who gives away the map output of a node. */
-  sealed interface ToOutputs extends MapReduceMessage {}
-
-  /** To a reduce task that fetches its input. */
-  sealed interface ToReducer extends MapReduceMessage {}
 
   // ---- Clients and the registry ----
 
@@ -70,7 +64,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
   /** Ends a job without a result, if it has not ended already. Answer: {@link Job}. */
   record KillJob(Address replyTo, long id, String job) implements ClientRequest {}
 
-  /** Answer: {@link JobTimeline}. A registry of release 0.2 cannot read it, and stays silent. */
+  /** Answer: {@link JobTimeline}. */
   record AskTimeline(Address replyTo, long id, String job) implements ClientRequest {}
 
   /**
@@ -101,12 +95,10 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param steps how many earlier drivers have begun
    * @param commits whether one of them has had leave to commit
    */
-  @InternalApi
   record Drive(String job, int attempt, JobSpec spec, int steps, boolean commits)
       implements MapReduceMessage {}
 
   /** Answer: {@link Job}; or {@link Refused}, unless this attempt is the chain's latest. */
-  @InternalApi
   record FromDriver(Address replyTo, long id, String job, int attempt, DriverCall call)
       implements ClientRequest {}
 
@@ -121,11 +113,9 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param number counted by the worker
    * @param rack where its machine stands
    * @param slots how many attempts it runs at once; 0 while its disk has no room
-   * @param attempts all that run, or that no coordinator has settled yet, of jobs in the format of
-   *     release 0.2
-   * @param format the newest that it knows: {@link JobFormat#TABLES}, or 0 from release 0.2
-   * @param current the same of jobs in the current format. They stand apart, where a coordinator of
-   *     release 0.2 does not see them
+   * @param foreign those of its attempts that are not in the format {@link JobFormat#OF_JOBS}
+   * @param format the cluster version that it knows; 5 if its program has the version 6
+   * @param attempts all that run, or that no coordinator has settled yet
    * @param busy how many slots are taken, also by attempts that are being stopped
    * @param declined orders since its last report for which it had no room
    * @param full why its disk has room for no job; else empty
@@ -141,9 +131,9 @@ public sealed interface MapReduceMessage extends KryoMessage {
       long number,
       String rack,
       int slots,
-      List<AttemptReport> attempts,
+      List<AttemptReport> foreign,
       int format,
-      List<AttemptReport> current,
+      List<AttemptReport> attempts,
       int busy,
       List<AttemptId> declined,
       String full,
@@ -153,109 +143,17 @@ public sealed interface MapReduceMessage extends KryoMessage {
       List<AttemptId> queued)
       implements ToRegistry {
 
-    /** An older worker says nothing of its disk. */
-    public WorkerReport {
-      full = full == null ? "" : full;
-      noSandbox = noSandbox == null ? "it needs a newer version of Troupe" : noSandbox;
-    }
-
-    /** As release 0.5 sends it. */
-    public WorkerReport(
-        Address worker,
-        long life,
-        long number,
-        String rack,
-        int slots,
-        List<AttemptReport> attempts,
-        int format,
-        List<AttemptReport> current,
-        int busy,
-        List<AttemptId> declined,
-        String full,
-        SortedMap<String, String> evicted,
-        boolean cold,
-        String noSandbox) {
-      this(
-          worker, life, number, rack, slots, attempts, format, current, busy, declined, full,
-          evicted, cold, noSandbox, List.of());
-    }
-
-    /** As release 0.4 sends it. */
-    public WorkerReport(
-        Address worker,
-        long life,
-        long number,
-        String rack,
-        int slots,
-        List<AttemptReport> attempts,
-        int format,
-        List<AttemptReport> current,
-        int busy,
-        List<AttemptId> declined,
-        String full,
-        SortedMap<String, String> evicted) {
-      this(
-          worker, life, number, rack, slots, attempts, format, current, busy, declined, full,
-          evicted, false, null);
-    }
-
-    /** As release 0.3 sends it. */
-    public WorkerReport(
-        Address worker,
-        long life,
-        long number,
-        String rack,
-        int slots,
-        List<AttemptReport> attempts,
-        int format,
-        List<AttemptReport> current,
-        int busy,
-        List<AttemptId> declined) {
-      this(
-          worker,
-          life,
-          number,
-          rack,
-          slots,
-          attempts,
-          format,
-          current,
-          busy,
-          declined,
-          "",
-          new TreeMap<>());
-    }
-
-    /** As release 0.2 sends it. */
-    public WorkerReport(
-        Address worker,
-        long life,
-        long number,
-        String rack,
-        int slots,
-        List<AttemptReport> attempts) {
-      this(worker, life, number, rack, slots, attempts, 0, List.of(), 0, List.of());
-    }
-
-    @InternalApi
-    public List<AttemptReport> attemptsOf(boolean currentFormat) {
-      return currentFormat ? current : attempts;
-    }
-
     /** Why it has no room or no sandbox for the job; empty if it may have. */
-    @InternalApi
     public String noRoomFor(String job) {
       return takesOwnerOf(job) ? evicted.getOrDefault(job, full) : noSandbox;
     }
 
     /** A user's job needs a sandbox. */
-    @InternalApi
     public boolean takesOwnerOf(String job) {
       return noSandbox.isEmpty() || JobOwner.of(job).isEmpty();
     }
 
     /** The failure of a user's job if all workers are like this one. */
-    @InternalApi
     public String sandboxRefusal() {
       return "no worker can make the sandbox of a user's job; on "
           + worker.node()
@@ -263,10 +161,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
           + noSandbox;
     }
 
-    @InternalApi
     public int freeSlots() {
-      long running = attempts.stream().filter(all -> all.state() == AttemptState.RUNNING).count();
-      return slots - Math.max(busy, (int) running);
+      return slots - busy;
     }
   }
 
@@ -277,68 +173,42 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param number of the report
    * @param jobs that have not ended, and the ids of such pipelines. What a worker has of other
    *     jobs, since before it made the report, is garbage
-   * @param format the newest that the registry knows
+   * @param format {@link JobFormat#OF_JOBS}
    */
   @Growing
-  record ReportSeen(long life, long number, List<String> jobs, int format) implements ToWorker {
-
-    /** As release 0.2 sends it. */
-    public ReportSeen(long life, long number, List<String> jobs) {
-      this(life, number, jobs, 0);
-    }
-  }
+  record ReportSeen(long life, long number, List<String> jobs, int format) implements ToWorker {}
 
   /** What a coordinator wants of a worker. */
   sealed interface Order extends ToWorker {
     /** Which attempt it is about. */
     AttemptId attempt();
-
-    /** Whether this {@link RunMap} or {@link RunReduce} is of a job in the current format. */
-    @InternalApi
-    default boolean isCurrent() {
-      int format = this instanceof RunMap map ? map.format() : ((RunReduce) this).format();
-      return format == JobFormat.CURRENT;
-    }
   }
 
   /**
    * Runs a map task; one that runs already goes on.
    *
-   * @param format of the job
+   * @param format {@link JobFormat#OF_JOBS}
    */
   @Growing
   record RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip, int format)
-      implements Order {
-
-    /** In the format of release 0.2. */
-    public RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip) {
-      this(attempt, spec, split, skip, 0);
-    }
-  }
+      implements Order {}
 
   /**
    * Runs a reduce task; one that runs already goes on.
    *
-   * @param outputs its partition of all map tasks' output, in the order of their numbers, without
-   *     those that are empty. None in the current format, in which {@link OutputsAt} follows
-   * @param format of the job
+   * @param outputs always empty; {@link OutputsAt} tells where its input is
+   * @param format {@link JobFormat#OF_JOBS}
    * @param maps how many map tasks the job has
    */
   @Growing
   record RunReduce(
       AttemptId attempt,
       JobSpec spec,
-      List<MapOutput> outputs,
+      List<KryoMessage> outputs,
       List<Long> skip,
       int format,
       int maps)
-      implements Order {
-
-    /** In the format of release 0.2. */
-    public RunReduce(AttemptId attempt, JobSpec spec, List<MapOutput> outputs, List<Long> skip) {
-      this(attempt, spec, outputs, skip, 0, 0);
-    }
-  }
+      implements Order {}
 
   /**
    * Tells a reduce task which nodes have new map output.
@@ -348,7 +218,6 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param all whether all map tasks were done at that version
    * @param damaged output that nodes may still offer, and that it must not take
    */
-  @InternalApi
   record OutputsAt(
       AttemptId attempt,
       long after,
@@ -365,13 +234,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param version at which it has last changed
    * @param maps how many tasks' output it has; with 0 it need not be asked any more
    */
-  @InternalApi
   record OutputNode(Address outputs, long version, int maps) implements KryoMessage {}
-
-  /**
-   * In the format of release 0.2: output that is elsewhere now, for a reduce task that misses it.
-   */
-  record OutputsMoved(AttemptId attempt, List<MapOutput> outputs) implements Order {}
 
   /**
    * An attempt's end: its output is the task's, or it is not needed.
@@ -389,9 +252,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param request counted by the reduce task for this node
    * @param most how many bytes at most; 0 asks only where they are
    */
-  @InternalApi
   record FetchOutputs(Address replyTo, long request, AttemptId reduce, OutputCursor from, int most)
-      implements ToOutputs {}
+      implements MapReduceMessage {}
 
   /**
    * A place in a node's list of a job's map output.
@@ -400,7 +262,6 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param index in the list
    * @param offset in that output's partition
    */
-  @InternalApi
   record OutputCursor(long life, int index, long offset) implements KryoMessage {
     @InternalApi public static final OutputCursor FIRST = new OutputCursor(0, 0, 0);
   }
@@ -415,7 +276,6 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param unsettled whether the node has output on which its coordinator's word has not come yet
    * @param folder the worker's, for a reduce task on its machine; empty if it is not to be used
    */
-  @InternalApi
   record OutputBatch(
       String node,
       long request,
@@ -426,7 +286,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
       boolean more,
       boolean unsettled,
       String folder)
-      implements ToReducer, Bulk {
+      implements MapReduceMessage, Bulk {
 
     @Override
     public boolean carriesData() {
@@ -442,32 +302,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param offset of the batch's bytes in the partition
    * @param bytes how many they are
    */
-  @InternalApi
   record OutputPart(int map, int attempt, long start, long length, long offset, int bytes)
       implements KryoMessage {}
-
-  /**
-   * In the format of release 0.2: reads a piece of one map task's output. Answer: {@link
-   * OutputPiece} or {@link NoOutput}.
-   *
-   * @param map the attempt whose output it is
-   * @param partition number of the reduce task
-   * @param offset in the partition
-   * @param most how many bytes at most
-   */
-  record ReadOutput(Address replyTo, AttemptId map, int partition, long offset, int most)
-      implements ToOutputs {}
-
-  /**
-   * What stands there.
-   *
-   * @param sum CRC-32C of the bytes
-   */
-  record OutputPiece(AttemptId map, long offset, byte[] bytes, int sum)
-      implements ToReducer, Bulk {}
-
-  /** The node does not have this output. */
-  record NoOutput(AttemptId map) implements ToReducer {}
 
   // ---- Clients and the nodes that keep what tasks have printed ----
 

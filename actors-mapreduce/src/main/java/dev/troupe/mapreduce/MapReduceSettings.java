@@ -4,8 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /** {@code troupe.mapreduce}, read once and checked; {@code reference.conf} says what each means. */
+@InternalApi
 public record MapReduceSettings(
     int slots,
     Duration heartbeatInterval,
@@ -35,31 +37,7 @@ public record MapReduceSettings(
       int mapTasks,
       int reduceTasks,
       Duration abandonedAfter,
-      Duration preemptAfter) {
-
-    /** A user without a slot gets one after 30 seconds. */
-    public Limits(
-        int jobsAtOnce,
-        int waitingJobs,
-        int history,
-        int mapTasks,
-        int reduceTasks,
-        Duration abandonedAfter) {
-      this(
-          jobsAtOnce,
-          waitingJobs,
-          history,
-          mapTasks,
-          reduceTasks,
-          abandonedAfter,
-          Duration.ofSeconds(30));
-    }
-
-    /** A folder counts as abandoned after a day. */
-    public Limits(int jobsAtOnce, int waitingJobs, int history, int mapTasks, int reduceTasks) {
-      this(jobsAtOnce, waitingJobs, history, mapTasks, reduceTasks, Duration.ofDays(1));
-    }
-  }
+      Duration preemptAfter) {}
 
   /** {@code troupe.mapreduce.shuffle}. */
   public record Shuffle(
@@ -69,19 +47,7 @@ public record MapReduceSettings(
       Duration giveUpAfter,
       int reads,
       int waitingReads,
-      boolean localReads) {
-
-    /** Without local reads. */
-    public Shuffle(
-        int piece,
-        int window,
-        Duration repeatAfter,
-        Duration giveUpAfter,
-        int reads,
-        int waitingReads) {
-      this(piece, window, repeatAfter, giveUpAfter, reads, waitingReads, false);
-    }
-  }
+      boolean localReads) {}
 
   /** {@code troupe.mapreduce.client}. */
   public record Client(Duration repeatAfter, Duration timeout) {}

@@ -10,12 +10,12 @@ import org.apache.pekko.annotation.InternalApi;
  * @param coordinator number of its coordinator; -1 as long as it waits for one
  * @param killed whether it is to end without a result
  */
+@InternalApi
 public record RegisteredJob(MapReduceEvent.JobAccepted accepted, int coordinator, boolean killed)
     implements KryoMessage {
 
   static final int WAITS = -1;
 
-  @InternalApi
   public boolean waits() {
     return coordinator == WAITS;
   }

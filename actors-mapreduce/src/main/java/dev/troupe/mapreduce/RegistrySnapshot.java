@@ -15,6 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param keys of the jobs that are done, by id
  * @param inputs the digests of those jobs' inputs, as far as they are known
  */
+@InternalApi
 @Growing
 public record RegistrySnapshot(
     List<RegisteredJob> jobs,
@@ -23,25 +24,4 @@ public record RegistrySnapshot(
     @InternalApi List<RegisteredChain> chains,
     @InternalApi Map<String, JobKey> keys,
     @InternalApi Map<String, Long> inputs)
-    implements KryoMessage {
-  /** Without the digests of inputs. */
-  public RegistrySnapshot(
-      List<RegisteredJob> jobs,
-      List<JobStatus> ended,
-      Map<String, Long> fingerprints,
-      List<RegisteredChain> chains,
-      Map<String, JobKey> keys) {
-    this(jobs, ended, fingerprints, chains, keys, Map.of());
-  }
-
-  /** Without chains and keys. */
-  public RegistrySnapshot(
-      List<RegisteredJob> jobs, List<JobStatus> ended, Map<String, Long> fingerprints) {
-    this(jobs, ended, fingerprints, List.of(), Map.of());
-  }
-
-  /** Without fingerprints. */
-  public RegistrySnapshot(List<RegisteredJob> jobs, List<JobStatus> ended) {
-    this(jobs, ended, Map.of());
-  }
-}
+    implements KryoMessage {}

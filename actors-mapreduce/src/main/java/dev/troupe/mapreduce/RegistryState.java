@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.chain.RegisteredChain.Step;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.key.InputDigest;
+import dev.troupe.mapreduce.migration.StoredJobs;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.share.RetentionRules;
@@ -24,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
@@ -57,7 +59,10 @@ public final class RegistryState {
 
   static RegistryState of(RegistrySnapshot snapshot, int history) {
     RegistryState state = new RegistryState(history);
-    snapshot.jobs().forEach(job -> state.jobs.put(job.accepted().job(), job));
+    for (RegisteredJob job : snapshot.jobs()) {
+      JobAccepted accepted = StoredJobs.current(job.accepted());
+      state.jobs.put(accepted.job(), new RegisteredJob(accepted, job.coordinator(), job.killed()));
+    }
     snapshot.chains().forEach(chain -> state.chains.put(chain.id(), chain));
     state.doneKeys.putAll(snapshot.keys());
     state.doneInputs.putAll(snapshot.inputs());
@@ -90,11 +95,14 @@ public final class RegistryState {
   private RegistryState change(OfRegistry event) {
     ChainJob.chainOf(event.job()).map(chains::get).ifPresent(chain -> recordStep(chain, event));
     if (event instanceof JobAccepted accepted && ChainJob.is(accepted.spec())) {
+      dropStatus(accepted.job());
       chains.put(accepted.job(), RegisteredChain.of(accepted));
     } else if (event instanceof JobStarted started && started.driver() != null) {
       chains.computeIfPresent(started.job(), (id, chain) -> chain.with(started.driver()));
     } else if (event instanceof JobAccepted accepted) {
-      jobs.put(accepted.job(), new RegisteredJob(accepted, RegisteredJob.WAITS, false));
+      jobs.put(
+          accepted.job(),
+          new RegisteredJob(StoredJobs.current(accepted), RegisteredJob.WAITS, false));
     } else if (event instanceof JobStarted started) {
       jobs.computeIfPresent(
           started.job(),
@@ -108,11 +116,21 @@ public final class RegistryState {
         accepted(over.job())
             .ifPresent(job -> JobKey.of(job.spec()).ifPresent(key -> keep(job, key)));
       }
+      JobStatus status =
+          accepted(over.job())
+              .map(job -> over.status().withInputs(job.spec().inputs()))
+              .orElse(over.status());
       chains.remove(over.job());
       jobs.remove(over.job());
-      remember(over.status());
+      dropStatus(over.job());
+      remember(status);
     }
     return this;
+  }
+
+  /** The chain of a command that was silent may go on, or be killed, after it has ended. */
+  private void dropStatus(String job) {
+    ended.removeIf(status -> status.job().equals(job));
   }
 
   /** Work that has run anew takes its key from the earlier job. */
@@ -144,10 +162,13 @@ public final class RegistryState {
     trim(JobOwner.of(status.job()));
   }
 
+  /** Steps are counted apart, so that a long chain does not push out its user's other work. */
   private void trim(Optional<String> owner) {
-    List<JobStatus> own =
-        ended.stream().filter(job -> JobOwner.of(job.job()).equals(owner)).toList();
-    own.subList(0, Math.max(0, own.size() - history)).forEach(this::forget);
+    ended.stream()
+        .filter(job -> JobOwner.of(job.job()).equals(owner))
+        .collect(Collectors.partitioningBy(job -> ChainJob.chainOf(job.job()).isPresent()))
+        .values()
+        .forEach(own -> own.subList(0, Math.max(0, own.size() - history)).forEach(this::forget));
     RetentionRules.surplus(ended, JobStatus::job, job -> 1, ofAllUsers(history))
         .forEach(this::forget);
   }
@@ -162,6 +183,11 @@ public final class RegistryState {
     doneKeys.remove(status.job());
     doneInputs.remove(status.job());
     endedFingerprints.remove(status.job());
+    ended.stream()
+        .filter(step -> step.job().startsWith(status.job()))
+        .filter(step -> ChainJob.chainOf(step.job()).equals(Optional.of(status.job())))
+        .toList()
+        .forEach(this::forget);
   }
 
   /** Those that have not ended, by id. */
@@ -174,6 +200,11 @@ public final class RegistryState {
    */
   public Map<String, RegisteredChain> chains() {
     return chains;
+  }
+
+  /** Whether this is a chain that has not ended, and that its command drives. */
+  public boolean isOfCommand(String chain) {
+    return chains.containsKey(chain) && chains.get(chain).isOfCommand();
   }
 
   /** The jobs and chains that have not ended. */
@@ -234,7 +265,7 @@ public final class RegistryState {
     if (fingerprint(job) != JobFingerprint.UNKNOWN) {
       return fingerprint(job) == JobFingerprint.of(submitted);
     }
-    // The status is all that an older release keeps of an ended job.
+    // Without a fingerprint, the status is all that is known of an ended job.
     BiPredicate<String, String> isSubmitted =
         (name, output) -> name.equals(submitted.name()) && output.equals(submitted.outputFolder());
     Optional<JobStatus> over = ended(job);

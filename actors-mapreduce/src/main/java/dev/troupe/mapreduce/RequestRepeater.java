@@ -21,8 +21,10 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The actor behind a {@link MapReduceClient}: asks the registry until there is an answer. */
+@InternalApi
 public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Command> {
 
   /** What it is told. */
@@ -191,7 +193,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     asked.refusal = refused.text();
     if (!refused.again() || now - asked.refusedNanos >= asked.timeout.toNanos()) {
       open.remove(refused.id());
-      asked.fail(refused.again(), VersionMark.plainRefusal(refused.text()));
+      asked.fail(refused.again(), refused.text());
     }
   }
 

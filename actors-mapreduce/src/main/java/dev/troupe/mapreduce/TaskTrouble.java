@@ -15,18 +15,17 @@ import org.apache.pekko.annotation.InternalApi;
  * @param deadly records that have ended two attempts in a row, in the order in which they did
  *     (§4.6)
  */
+@InternalApi
 public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, List<Long> deadly)
     implements KryoMessage {
 
   /** Each takes two attempts, of .NUMBERS_OF_A_LIFE. */
   @InternalApi public static final int MOST_DEADLY = 4_000;
 
-  @InternalApi
   public static TaskTrouble none(TaskId task) {
     return new TaskTrouble(task, List.of(), -1, List.of());
   }
 
-  @InternalApi
   public TaskTrouble and(AttemptFailed failure) {
     long record = failure.fault().record();
     boolean again = record >= 0 && record == lastRecord && deadly.size() < MOST_DEADLY;
@@ -42,13 +41,11 @@ public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, Li
   }
 
   /** How many failures are not mended by leaving out the deadly records. */
-  @InternalApi
   public int count(boolean skipBadRecords) {
     return skipBadRecords ? failed.size() - 2 * deadly.size() : failed.size();
   }
 
   /** Records that the next attempt leaves out. */
-  @InternalApi
   public List<Long> skip(boolean skipBadRecords) {
     return skipBadRecords ? deadly.stream().sorted().toList() : List.of();
   }

@@ -2,10 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
 import dev.troupe.mapreduce.scratch.RoomWatch;
-import dev.troupe.mapreduce.scratch.ScratchFiles;
-import dev.troupe.mapreduce.scratch.ScratchGuard;
 import dev.troupe.mapreduce.worker.Slots;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -17,6 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The worker of a node (§3.1). It runs the map and reduce tasks that coordinators give it. */
+@InternalApi
 public final class Worker extends AbstractBehavior<Worker.Command> {
 
   /** What it is told. */
@@ -58,18 +56,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     this.slots = new Slots(context, mailbox, setup, starter, restarted.found());
   }
 
-  /**
-   * Makes a worker, reached under {@link MapReduceActors#WORKER}. Its jobs leave 640 MiB of the
-   * disk free, or half of what is free now if that is less.
-   */
-  public static Behavior<Command> create(WorkerSetup setup) {
-    ScratchFiles files =
-        new ScratchFiles(setup.folder(), setup.runner()::processes, Optional.empty());
-    return create(setup, ScratchGuard.withinFreeSpace(files));
-  }
-
-  /** Creates a worker with this watch over its disk. */
-  @InternalApi
+  /** Makes a worker with this watch over its disk, reached under {@link MapReduceActors#WORKER}. */
   public static Behavior<Command> create(WorkerSetup setup, RoomWatch.Starter starter) {
     return Behaviors.withTimers(
         timers -> {

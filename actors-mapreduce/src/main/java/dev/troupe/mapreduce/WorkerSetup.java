@@ -7,8 +7,10 @@ import dev.troupe.net.NodeClock;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a worker is given.
@@ -21,6 +23,7 @@ import java.util.random.RandomGenerator;
  * @param folder the worker's own on that disk; the same after a restart
  * @param watch is told how the worker stands, on any thread
  */
+@InternalApi
 public record WorkerSetup(
     String rack,
     int slots,
@@ -33,4 +36,5 @@ public record WorkerSetup(
     TaskRunner runner,
     Executor io,
     Path folder,
+    IntSupplier clusterVersion,
     Consumer<WorkerStatus> watch) {}

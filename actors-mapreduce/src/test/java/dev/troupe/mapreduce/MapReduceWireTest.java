@@ -7,6 +7,7 @@ import dev.troupe.kryo.KryoTables;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.migration.CoordinatorSnapshot;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
@@ -39,7 +40,8 @@ class MapReduceWireTest {
                 new WordCount(), List.of("/in"), "/out", Map.of(), Optional.of("/x.jar"))
             .withParameters(Map.of("a", "b"));
     var accepted =
-        new MapReduceEvent.JobAccepted("job", spec, List.of(new Split("/in", 0, 5, 9)), 7);
+        new MapReduceEvent.JobAccepted(
+            "job", spec, List.of(new Split("/in", 0, 5, 9)), 7, 0, null, 0);
     TreeMap<String, Long> counters = new TreeMap<>(Map.of("records", 3L));
     JobStatus status =
         new JobStatus(
@@ -64,12 +66,18 @@ class MapReduceWireTest {
     TaskTrouble trouble = new TaskTrouble(TaskId.map(0), List.of(0, 1), -1, List.of(5L));
     Map<String, Object> samples = new LinkedHashMap<>();
     samples.put("accepted", accepted);
-    samples.put("started", new MapReduceEvent.JobStarted("job", 2));
+    samples.put("started", new MapReduceEvent.JobStarted("job", 2, null));
     samples.put("killed", new MapReduceEvent.JobKilled("job"));
     samples.put("ended", new MapReduceEvent.JobEnded("job", status));
     samples.put(
         "registry",
-        new RegistrySnapshot(List.of(new RegisteredJob(accepted, 2, false)), List.of(status)));
+        new RegistrySnapshot(
+            List.of(new RegisteredJob(accepted, 2, false)),
+            List.of(status),
+            Map.of(),
+            List.of(),
+            Map.of(),
+            Map.of()));
     samples.put("began", new MapReduceEvent.CoordinatorBegan("job"));
     samples.put("map", map);
     samples.put("lost", new MapReduceEvent.MapsLost(List.of(0, 4)));
@@ -118,6 +126,7 @@ class MapReduceWireTest {
       Files.write(WIRE.resolve("v1"), bytes());
     }
     assertThat(ids()).containsAll(Files.readAllLines(WIRE.resolve("ids")));
+    assertThat(ids()).as("retired").noneMatch(line -> line.matches("(406|418|420|421|422) .*"));
     Map<String, Object> samples = samples();
     List<String> lines = Files.readAllLines(WIRE.resolve("v1"));
     assertThat(lines).hasSize(samples.size());

@@ -8,7 +8,9 @@ import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.registry.JobStatuses;
+import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.NetKryo;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +45,8 @@ class RegistryStateTest {
           false);
 
   private static RegistryState afterJob(RegistryState state, String job, long fingerprint) {
-    JobAccepted accepted = new JobAccepted(job, SPEC, List.of(), 1).withFingerprint(fingerprint);
+    JobAccepted accepted =
+        new JobAccepted(job, SPEC, List.of(), 1, 3, AcceptedJobs.pack(List.of()), fingerprint);
     JobStatus end = JobStatuses.of(new RegisteredJob(accepted, 0, false), JobPhase.DONE, 2);
     return state.apply(accepted).apply(new JobEnded(job, end));
   }
@@ -66,7 +69,7 @@ class RegistryStateTest {
   @Test
   void aJobOfAnOlderReleaseIsKnownByItsNameAndOutput() {
     RegistryState state = afterJob(new RegistryState(HISTORY), "ended", JobFingerprint.UNKNOWN);
-    state = state.apply(new JobAccepted("waits", SPEC, List.of(), 1));
+    state = state.apply(new JobAccepted("waits", SPEC, List.of(), 1, 0, null, 0));
     for (String job : List.of("ended", "waits")) {
       assertThat(state.isRepeat(job, SPEC)).isTrue();
       assertThat(state.isRepeat(job, SPEC.withOutputFolder("/other"))).isFalse();
@@ -79,6 +82,57 @@ class RegistryStateTest {
     assertThat(JobFingerprint.of(SPEC.withParameters(sorted)))
         .isEqualTo(JobFingerprint.of(SPEC.withParameters(sorted.descendingMap())))
         .isEqualTo(0xa4beef4e271795c7L);
+  }
+
+  @Test
+  void aJobOfFormat2IsRestartedOnceWithItsSplitsHoweverOftenItIsRead() {
+    List<Split> splits = List.of(new Split("/in", 0, 5, 9), new Split("/in", 5, 9, 9));
+    JobSpec packed = SPEC.withParameters(Map.of("a", "1", "output.compression", "gzip"));
+    JobAccepted stored = new JobAccepted("job", packed, splits, 1, 0, null, 0);
+    RegistryState state = new RegistryState(HISTORY).apply(stored);
+    JobAccepted read = state.jobs().get("job").accepted();
+
+    assertThat(read.spec().parameters()).containsOnlyKeys("a", "job.restarted");
+    assertThat(read.packed()).isEqualTo(AcceptedJobs.pack(splits));
+    for (JobAccepted saved : List.of(stored, read)) {
+      var jobs = List.of(new RegisteredJob(saved, 0, false));
+      var snapshot = new RegistrySnapshot(jobs, List.of(), Map.of(), List.of(), Map.of(), Map.of());
+      assertThat(RegistryState.of(snapshot, HISTORY).jobs().get("job").accepted())
+          .usingRecursiveComparison()
+          .isEqualTo(read);
+    }
+  }
+
+  @Test
+  void aStoredMapOnlyJobHasNoReduceTask() {
+    JobSpec stored =
+        new JobSpec(
+            "copy",
+            "Lines",
+            "(map-only)",
+            Optional.empty(),
+            Optional.empty(),
+            InputKind.TEXT,
+            OutputKind.TEXT,
+            List.of("/in"),
+            "/out",
+            1,
+            0,
+            Map.of(),
+            Optional.empty(),
+            4,
+            Duration.ofMinutes(1),
+            Duration.ofHours(1),
+            256,
+            false);
+    byte[] splits = AcceptedJobs.pack(List.of());
+    RegistryState state =
+        new RegistryState(HISTORY)
+            .apply(new JobAccepted("job", stored, List.of(), 1, 4, splits, 0));
+
+    JobSpec read = state.jobs().get("job").accepted().spec();
+    assertThat(read.isMapOnly()).isTrue();
+    assertThat(read.parameters()).isEmpty();
   }
 
   private static String id(String user, int number) {

@@ -4,6 +4,8 @@ import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Mapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputStream;
@@ -76,6 +78,7 @@ public final class Leaves implements Mapper<Long, String, String, Long> {
     }
   }
 
+  @SuppressWarnings("StreamResourceLeak") // a leak is one of the cases
   private static void leave(String what, Context<String, Long> context) throws Exception {
     switch (what) {
       case "static field" -> FIELD.add(new Leaves());
@@ -98,6 +101,8 @@ public final class Leaves implements Mapper<Long, String, String, Long> {
       case "locale" -> Locale.setDefault(Locale.Category.FORMAT, Locale.GERMANY);
       case "time zone" -> TimeZone.setDefault(TimeZone.getTimeZone(ZoneId.of("Asia/Tokyo")));
       case "stream" -> System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+      case "closed output" -> new FileOutputStream(FileDescriptor.out).close();
+      case "listing" -> context.count("names", Files.newDirectoryStream(Path.of("/")).hashCode());
       case "shutdown hook" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> {}));
       case "search for providers", "provider" ->
           context.count("type " + Files.probeContentType(Path.of("unknown")), 1);

@@ -16,6 +16,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Starts the node's member with its ActorSystem, since the others need its vote before an actor of
  * this node needs the journal. {@code troupe.replicated.auto-start} says when.
  */
+@InternalApi
 public final class AutoStart extends AbstractExtensionId<Extension> implements ExtensionIdProvider {
   private static final Duration RECOVERY = Duration.ofSeconds(30);
   private static final String KEY = "troupe.replicated.auto-start";
@@ -37,7 +38,6 @@ public final class AutoStart extends AbstractExtensionId<Extension> implements E
   }
 
   /** Whether these settings start the group with the ActorSystem. */
-  @InternalApi
   public static boolean isWanted(Config config) {
     if (!config.getString(KEY).equals("auto")) {
       return config.getBoolean(KEY);

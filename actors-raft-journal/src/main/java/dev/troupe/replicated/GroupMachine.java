@@ -27,11 +27,13 @@ import dev.troupe.replicated.GroupMessage.WithToken;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the group replicates, over any {@link KeyValueStore}: RocksDB on a node, a map in a
  * simulation.
  */
+@InternalApi
 public final class GroupMachine {
   private final EventTable events;
   private final BlobTable blobs;

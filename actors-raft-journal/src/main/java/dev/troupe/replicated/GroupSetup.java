@@ -19,6 +19,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param random safe for all threads
  * @param member starts this node's member and returns its client; empty on a node without one
  */
+@InternalApi
 public record GroupSetup(
     ReplicatedSettings settings,
     RaftClock clock,
@@ -32,7 +33,6 @@ public record GroupSetup(
   }
 
   /** Returns a copy with another way to start the member. */
-  @InternalApi
   public static GroupSetup of(
       ActorSystem<?> system, ReplicatedSettings settings, Function<GroupSpec, GroupClient> start) {
     return new GroupSetup(
@@ -51,10 +51,8 @@ public record GroupSetup(
 
   private static GroupSpec spec(ActorSystem<?> system, ReplicatedSettings settings, String self) {
     TroupeJournal.get(system); // a damaged or locked folder ends the start with its message
-    GroupSpec spec =
-        new GroupSpec(
-            settings.group(), self, settings.members(), settings.joins(), RocksMachine::new, false);
-    return spec.withDiskMachine();
+    GroupSpec spec = new GroupSpec(settings.group(), self, settings.members(), RocksMachine::new);
+    return spec.withJoins(settings.joins()).withDiskMachine();
   }
 
   /** From where to count requests, so that an answer to an earlier process fits none. */

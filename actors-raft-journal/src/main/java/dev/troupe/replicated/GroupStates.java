@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorPath;
 
 /**
- * The durable states of the group. They take only the requests that events take, so members of
- * every version apply them alike.
+ * The durable states of the group. They take only the requests that events take.
  *
  * <p>An entry is a header and the state. The group compares a repeated write with the stored one
  * from the header's last field on, which is a number that no other write has. The revision alone

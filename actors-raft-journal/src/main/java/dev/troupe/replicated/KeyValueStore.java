@@ -1,11 +1,13 @@
 package dev.troupe.replicated;
 
 import java.util.function.BiPredicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The sorted map in which a member keeps the group's state. Keys are compared as unsigned bytes. A
  * disk that fails throws {@link java.io.UncheckedIOException}.
  */
+@InternalApi
 public interface KeyValueStore {
 
   /** Null if there is no such key. */

@@ -74,6 +74,7 @@ public final class ReplicatedGroup {
   }
 
   /** Starts it with other parts, before anything calls {@link #get}. */
+  @InternalApi
   public static ReplicatedGroup start(ActorSystem<?> system, GroupSetup setup) {
     ReplicatedGroup group = Slot.ID.get(system).start(system, () -> setup);
     if (!group.setup.equals(setup)) {

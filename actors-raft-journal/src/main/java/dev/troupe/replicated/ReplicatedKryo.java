@@ -2,8 +2,10 @@ package dev.troupe.replicated;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages and rows, for life. */
+@InternalApi
 public final class ReplicatedKryo implements KryoModule {
   @Override
   public int firstId() {

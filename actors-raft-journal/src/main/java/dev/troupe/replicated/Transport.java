@@ -3,8 +3,10 @@ package dev.troupe.replicated;
 import dev.troupe.kryo.KryoMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Carries messages between the system actors of nodes: at most once, as Pekko's remoting does. */
+@InternalApi
 public interface Transport {
 
   /** By which other nodes reach this one. */

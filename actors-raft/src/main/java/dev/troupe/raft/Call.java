@@ -129,8 +129,7 @@ public abstract class Call {
 
   /**
    * True if its payload may exceed {@code max-command-bytes}. It then goes through the log in
-   * parts, even as a query. Members of format 5 cannot read those, so all must be known to be
-   * newer.
+   * parts, even as a query.
    */
   @InternalApi
   public boolean mayBeLarge() {

@@ -1,6 +1,9 @@
 package dev.troupe.raft;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** Ends calls, for a {@link GroupClient} that stands before others. */
+@InternalApi
 public final class CallOutcomes {
   private CallOutcomes() {}
 

@@ -19,7 +19,7 @@ final class ClockSync {
   /** Of hundreds of idle groups the questions would cost more than the heartbeats. */
   private static final Duration INTERVAL_AMONG_MANY = Duration.ofMinutes(2);
 
-  /** A leader of an older version never answers. */
+  /** A member whose clock is not the group's does not answer. */
   private static final int MOST_DOUBLINGS = 9;
 
   private final Member me;

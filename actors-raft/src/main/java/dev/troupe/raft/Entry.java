@@ -27,7 +27,7 @@ record Entry(
   enum Kind {
     /**
      * A new leader's first entry, by which it learns what is committed (§8). Its command is the
-     * {@link SessionLimits} that hold from there on, or empty in logs of before there were any.
+     * {@link SessionLimits} that hold from there on, or empty if it changes none.
      */
     NO_OP,
     /** A command for the state machine. */
@@ -36,7 +36,7 @@ record Entry(
     OPEN_SESSION,
     /**
      * Its time lets what is due expire. It may also carry the outcomes of the commands behind it
-     * ({@link SpeculativeMachine}), which older members pass over.
+     * ({@link SpeculativeMachine}).
      */
     TICK,
     /** Who is in the group from here on (§6). */

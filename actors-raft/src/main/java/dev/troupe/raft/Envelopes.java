@@ -13,8 +13,7 @@ import java.util.function.BiConsumer;
  * Packs what many groups have to tell one node into few messages, in its order. Sent one by one,
  * each would be a write to the socket, and a thousand groups would overflow Artery's queue.
  *
- * <p>An envelope is a {@link Bundle} that begins with {@link Bundle#URGENT}. Earlier versions read
- * it as any bundle, and only take their time with some answers.
+ * <p>An envelope is a {@link Bundle} that begins with {@link Bundle#URGENT}.
  */
 final class Envelopes {
 

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One group as this node takes part in it.
@@ -46,38 +47,15 @@ public record GroupSpec(
     members = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(members));
   }
 
-  /** Without a check of commands. */
-  public GroupSpec(
-      String group,
-      String self,
-      SortedMap<String, String> members,
-      boolean joins,
-      Supplier<StateMachine> stateMachine,
-      boolean quickMachine,
-      boolean diskMachine) {
-    this(group, self, members, joins, stateMachine, quickMachine, diskMachine, Optional.empty());
-  }
-
-  /** With the state in the heap. */
-  public GroupSpec(
-      String group,
-      String self,
-      SortedMap<String, String> members,
-      boolean joins,
-      Supplier<StateMachine> stateMachine,
-      boolean quickMachine) {
-    this(group, self, members, joins, stateMachine, quickMachine, false);
-  }
-
   public GroupSpec(
       String group, String self, Map<String, String> members, Supplier<StateMachine> stateMachine) {
-    this(group, self, new TreeMap<>(members), false, stateMachine, false);
+    this(group, self, new TreeMap<>(members), false, stateMachine, false, false, Optional.empty());
   }
 
   /** A member that waits to be added to a group that exists ({@link Raft#changeMembers}). */
   public static GroupSpec joining(
       String group, String self, Map<String, String> members, Supplier<StateMachine> stateMachine) {
-    return new GroupSpec(group, self, new TreeMap<>(members), true, stateMachine, false);
+    return new GroupSpec(group, self, members, stateMachine).withJoins(true);
   }
 
   /**
@@ -113,6 +91,13 @@ public record GroupSpec(
   public GroupSpec withCommandCheck(Consumer<byte[]> check) {
     return new GroupSpec(
         group, self, members, joins, stateMachine, quickMachine, diskMachine, Optional.of(check));
+  }
+
+  /** The same, which {@link #joins} or not. */
+  @InternalApi
+  public GroupSpec withJoins(boolean now) {
+    return new GroupSpec(
+        group, self, members, now, stateMachine, quickMachine, diskMachine, commandCheck);
   }
 
   GroupClient checked(GroupClient client) {

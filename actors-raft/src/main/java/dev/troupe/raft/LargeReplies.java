@@ -16,7 +16,7 @@ import java.util.List;
 final class LargeReplies {
   private static final int WINDOW_BYTES = 4 << 20;
 
-  /** Clients of format 5 cannot fetch, and their store has replies of up to this size. */
+  /** A reply of up to this size is sent without an announcement. */
   private static final int LARGEST_AT_ONCE = 24 << 20;
 
   /** As {@link ReplyPart#state}: a session's reply is the same at any time and member. */

@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a node looks for the members of a group. The log has the last word, unless it is plainly
@@ -10,6 +11,7 @@ import java.util.TreeMap;
  * the log has not named it yet. So members that have all moved find each other, and a copy of a
  * group never speaks to the original.
  */
+@InternalApi
 public final class MemberAddresses {
 
   private final String self;

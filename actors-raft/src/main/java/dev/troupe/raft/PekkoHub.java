@@ -56,7 +56,7 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
     this.wheel = new TimerWheel(RaftClock.system(), heartbeatInterval);
     this.resolver = ActorRefResolver.get(system);
     this.version = ClusterVersion.get(system);
-    version.whenFenced(() -> peers.replaceAll((address, old) -> hubAt(address)));
+    version.followFence(() -> peers.replaceAll((address, old) -> hubAt(address)));
     this.lanes = lanes;
     this.hub =
         system.systemActorOf(

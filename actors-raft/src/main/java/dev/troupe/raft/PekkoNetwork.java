@@ -74,7 +74,7 @@ final class PekkoNetwork implements RaftNetwork {
     this.version = ClusterVersion.get(system);
     this.named = spec.members().keySet();
     resolve(spec.members());
-    version.whenFenced(
+    version.followFence(
         () -> known.keySet().forEach(node -> known.computeIfPresent(node, this::refer)));
     watchMembers();
     hub.starting();

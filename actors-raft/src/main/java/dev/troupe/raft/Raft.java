@@ -93,10 +93,10 @@ public final class Raft implements Extension {
     this.system = system;
     this.settings = RaftSettings.of(system.settings().config());
     this.budget = new NodeBudget(settings.node());
-    // Before the hub: other nodes take a hub without a version for an older program's.
+    // Before the hub: other nodes take a hub without a version for a program that is too old.
     ClusterVersion version = ClusterVersion.get(system);
     this.lanes = Lanes.of(system, settings.lane());
-    lanes.ifPresent(ours -> version.whenFenced(ours::fence));
+    lanes.ifPresent(ours -> version.followFence(() -> ours.fence(version.addressed())));
     this.hub = new PekkoHub(system, settings.coalescing(), settings.heartbeatInterval(), lanes);
     this.feed = new StatusFeed(system, this::status);
     Lanes.endWith(system);

@@ -5,8 +5,10 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.version.Standing;
 import dev.troupe.raft.version.VersionReport;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of Raft's messages and events, on the wire and in the journal, for life. */
+@InternalApi
 public final class RaftKryo implements KryoModule {
 
   @Override

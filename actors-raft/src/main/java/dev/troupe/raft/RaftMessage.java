@@ -53,12 +53,7 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
       long lastLogTerm,
       boolean preVote,
       boolean transfer)
-      implements RaftMessage {
-
-    RequestVote(String from, long term, long lastLogIndex, long lastLogTerm, boolean preVote) {
-      this(from, term, lastLogIndex, lastLogTerm, preVote, false);
-    }
-  }
+      implements RaftMessage {}
 
   /**
    * A follower that has queries asks how far its state must be to answer them (thesis 6.4).

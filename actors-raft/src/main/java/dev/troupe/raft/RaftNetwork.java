@@ -9,6 +9,7 @@ import org.apache.pekko.annotation.InternalApi;
  * How messages reach the other nodes of a group, by their names. Nothing is promised: a message may
  * be lost, late, doubled or out of order.
  */
+@InternalApi
 public interface RaftNetwork {
 
   /** Sends to a node's member of the group; a node may send to its own. */
@@ -26,7 +27,6 @@ public interface RaftNetwork {
    * The same for the heartbeat to a follower that lacks nothing, and for its answer. The answer may
    * wait for its node's next beat.
    */
-  @InternalApi
   default void toMemberWithBeat(String node, Object message) {
     toMemberSoon(node, message);
   }
@@ -36,7 +36,6 @@ public interface RaftNetwork {
    *
    * @return false if the member needs a timer of its own
    */
-  @InternalApi
   default boolean remindAtBeat() {
     return false;
   }
@@ -60,7 +59,6 @@ public interface RaftNetwork {
    * Whether a busy leader sends each entry only to a majority at once, and lets the other followers
    * lag by a few milliseconds.
    */
-  @InternalApi
   default boolean isThrifty() {
     return false;
   }
@@ -85,7 +83,6 @@ public interface RaftNetwork {
   }
 
   /** Whether a node may run a member of the group, by the last look. Each call looks again. */
-  @InternalApi
   default boolean mayRunMember(String node) {
     return false;
   }

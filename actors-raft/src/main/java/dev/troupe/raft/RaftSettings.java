@@ -65,13 +65,7 @@ public record RaftSettings(
 
   /** {@code troupe.raft.membership}. */
   public record Membership(
-      Duration catchUpTimeout, Duration foundingWait, boolean trustUnknownStorage) {
-
-    /** With the other settings as delivered. */
-    public Membership(Duration catchUpTimeout) {
-      this(catchUpTimeout, Duration.ofSeconds(3), false);
-    }
-  }
+      Duration catchUpTimeout, Duration foundingWait, boolean trustUnknownStorage) {}
 
   /** {@code troupe.raft.client}. */
   public record Client(

@@ -103,32 +103,17 @@ public record RaftStatus(
   }
 
   static RaftStatus empty(String group, String member, RoleName role) {
-    return new RaftStatus(group, member, role, 0, Optional.empty(), 0, 0, 0, 0, Configuration.NONE);
-  }
-
-  /** A member of which no more is known than this. */
-  public RaftStatus(
-      String group,
-      String member,
-      RoleName role,
-      long term,
-      Optional<String> leader,
-      long commit,
-      long applied,
-      long lastIndex,
-      long snapshotIndex,
-      Configuration configuration) {
-    this(
+    return new RaftStatus(
         group,
         member,
         role,
-        term,
-        leader,
-        commit,
-        applied,
-        lastIndex,
-        snapshotIndex,
-        configuration,
+        0,
+        Optional.empty(),
+        0,
+        0,
+        0,
+        0,
+        Configuration.NONE,
         OnDisk.NONE,
         Elections.NONE,
         Optional.empty());

@@ -123,7 +123,7 @@ abstract class RaftStorage extends AbstractPersistentActor {
     hasBeginning = true;
   }
 
-  /** A journal of format 1 does not know by itself that a snapshot stood for deleted events. */
+  /** Not every journal knows by itself that a snapshot stood for deleted events. */
   private void requireBeginning(long deleted) {
     if (!hasBeginning && deleted > 0) {
       throw new IllegalStateException(

@@ -1,10 +1,10 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.lane.RemotingWatch;
+import dev.troupe.raft.version.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -62,14 +62,15 @@ public final class RemoteGroup implements GroupClient {
     private final String self;
     private final ActorRefResolver resolver;
     private final RemotingWatch remoting;
-    private Map<String, String> addresses = Map.of();
-    private volatile Map<String, ActorRef<Object>> members = Map.of();
+    private final ClusterVersion version;
+    private volatile Map<String, String> addresses = Map.of();
 
     Links(ActorSystem<?> system, String group) {
       this.group = group;
       this.self = system.address().toString();
       this.resolver = ActorRefResolver.get(system);
       this.remoting = RemotingWatch.of(system);
+      this.version = ClusterVersion.get(system);
     }
 
     String self() {
@@ -79,21 +80,17 @@ public final class RemoteGroup implements GroupClient {
     private void use(Map<String, String> now) {
       if (!now.equals(addresses)) {
         addresses = Map.copyOf(now);
-        String path = "/system/" + PekkoNetwork.memberName(group);
-        members =
-            now.keySet().stream()
-                .collect(
-                    Collectors.toMap(
-                        name -> name, name -> resolver.resolveActorRef(now.get(name) + path)));
         remoting.watch(group, addresses.values());
       }
     }
 
+    /** The path may change with the cluster version. Pekko caches the references. */
     @Override
     public void toMember(String node, Object message) {
-      ActorRef<Object> member = members.get(node);
-      if (member != null) {
-        member.tell(message);
+      String address = addresses.get(node);
+      if (address != null) {
+        String path = version.systemActorsAt(address) + PekkoNetwork.memberName(group);
+        resolver.resolveActorRef(path).tell(message);
       }
     }
 

@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The reply to {@link Call.Kind#OPEN_SESSION}.
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
  * @param resumed false if the session is new
  * @param lastSequence the highest sequence number executed so far; 0 in a new session
  */
+@InternalApi
 public record SessionOpened(long session, boolean resumed, long lastSequence) {
 
   private static final int BYTES = 2 * Long.BYTES + 1;

@@ -22,7 +22,7 @@ record SnapshotMeta(
     this(index, term, timeMillis, size, checksum, Configuration.NONE);
   }
 
-  /** Before there were configurations in logs. */
+  /** A stored one may lack its configuration. */
   @Defaults
   static SnapshotMeta older() {
     return NONE;

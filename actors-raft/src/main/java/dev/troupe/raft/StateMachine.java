@@ -108,7 +108,7 @@ public interface StateMachine {
 
   /**
    * True if sessions count a huge reply as less than its size. That decides which sessions live on,
-   * and release 0.5 counts it whole. So the machine must give none before the cluster version 0.6.
+   * so it must be alike on all members, and at each replay of an entry with such a reply.
    */
   @InternalApi
   default boolean hasHugeReplies() {

@@ -11,11 +11,11 @@ import java.util.function.ToLongFunction;
  *
  * <p>In entries and snapshots the id follows the voter's address, as {@code
  * pekko://troupe@10.0.0.3:7412#4711}. So it comes and goes with its configuration (§6), and a group
- * whose storages are all {@link #ORIGINAL} writes what format 1 has.
+ * whose storages are all {@link #ORIGINAL} writes plain addresses.
  */
 final class StorageIds {
 
-  /** The storage with which a member founded its group, or which it had in format 1. */
+  /** The storage with which a member founded its group, and that of a plain address. */
   static final long ORIGINAL = 0;
 
   /** No storage stands for the voter: its old one was given up, the next is not taken in yet. */

@@ -18,11 +18,11 @@ class ElectionRulesTest {
   private static final String SELF = "n1";
 
   private static RequestVote vote(String from, long term, long lastIndex, long lastTerm) {
-    return new RequestVote(from, term, lastIndex, lastTerm, false);
+    return new RequestVote(from, term, lastIndex, lastTerm, false, false);
   }
 
   private static RequestVote preVote(String from, long term, long lastIndex, long lastTerm) {
-    return new RequestVote(from, term, lastIndex, lastTerm, true);
+    return new RequestVote(from, term, lastIndex, lastTerm, true, false);
   }
 
   private static Decision decide(RaftState state, RequestVote ask) {

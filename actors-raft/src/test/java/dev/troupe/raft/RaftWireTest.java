@@ -117,7 +117,7 @@ class RaftWireTest {
 
   private static void addMessages(
       Map<String, Object> samples, SnapshotMeta snapshot, List<Entry> entries) {
-    samples.put("request-vote", new RaftMessage.RequestVote("n1", 7, 72, 6, true));
+    samples.put("request-vote", new RaftMessage.RequestVote("n1", 7, 72, 6, true, false));
     samples.put(
         "request-vote-of-a-transfer", new RaftMessage.RequestVote("n1", 7, 72, 6, false, true));
     samples.put("read-index", new RaftMessage.ReadIndex("n2", 7, 12));
@@ -130,7 +130,7 @@ class RaftWireTest {
     samples.put("snapshot-needed", new RaftMessage.SnapshotNeeded("n2", 7, 70, true));
     samples.put("not-serving", new ClientMessage.NotServing("n2", "why"));
     samples.put("fetch-reply", new ClientMessage.FetchReply("n2", 7, 8, 9, 10, 11));
-    Standing standing = new Standing(6, 6, 6, 5, false);
+    Standing standing = new Standing(6, 6, 6, 5, false, 0);
     samples.put("standing", standing);
     samples.put("version-report", new VersionReport("pekko://a@h:1", standing, true));
     samples.put("leaving", new RaftMessage.Leaving("n2", 7));

@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Scope;
 import dev.troupe.shards.ShardMessage.Survey;
@@ -93,7 +94,7 @@ final class Backups {
 
     private Survey request(String group, long cursor) {
       return new Survey(
-          KvCommand.encode(KvOp.BACKUP, KvCommand.REVISED, view, cursor),
+          KvCommand.encode(KvOp.BACKUP, Revision.HIDES_DUE_KEYS.flag(), view, cursor),
           groups.get(group).wholeShards());
     }
 

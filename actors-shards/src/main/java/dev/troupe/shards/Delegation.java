@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvParts;
 import dev.troupe.raft.kv.command.Pieces;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.ShardMessage.DecideTried;
 import dev.troupe.shards.ShardMessage.Effect;
@@ -167,7 +168,8 @@ final class Delegation {
                     step.pieces.trials().stream()
                         .map(trial -> next.get(groupOf(trial)).next())
                         .toList());
-        commands.add(KvCommand.encode(KvOp.REPLY, KvCommand.REVISED, 0, 0, outcome.reply()));
+        commands.add(
+            KvCommand.encode(KvOp.REPLY, Revision.HIDES_DUE_KEYS.flag(), 0, 0, outcome.reply()));
         outcome
             .effects()
             .forEach(effect -> effects.add(new Effect(operations.size(), groupOf(effect), effect)));

@@ -55,10 +55,9 @@ record GroupCalls(Groups groups, Executor actor) {
     }
     client.submit(
         new Call(request instanceof Query ? Call.Kind.READ : Call.Kind.WRITE, bytes) {
-          /** A commit is no larger than its router has allowed, which may be another node's. */
           @Override
           public boolean mayBeLarge() {
-            return groups.takeLargeCalls || request instanceof Commit;
+            return true;
           }
 
           @Override

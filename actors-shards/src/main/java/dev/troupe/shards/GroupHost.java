@@ -13,7 +13,7 @@ import dev.troupe.shards.Hosting.Members;
 import dev.troupe.shards.Hosting.Node;
 import dev.troupe.shards.ShardMessage.Observed;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -117,7 +117,7 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
     return this;
   }
 
-  /** Voters of an earlier release must hear nothing of this, and a spread store has none. */
+  /** Among voters, only those of a spread store need to hear of each other. */
   private boolean tellsVoters() {
     return !setup.votes() || groups.hosting().spread();
   }
@@ -179,7 +179,7 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
         leads,
         new Usage(
             own.figures(setup.settings().maxBytes()),
-            Arrays.stream(own.expiringByShard()).boxed().toList()));
+            List.copyOf(Collections.nCopies(Shards.COUNT, 0L))));
   }
 
   /** Empty if the member has fallen silent. */
@@ -251,9 +251,8 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
 
   /** Any node takes writes for any other, so all refuse them once one is full. */
   private void mirror(Usage usage) {
-    long[] expiring = usage.expiring().stream().mapToLong(Long::longValue).toArray();
     int most = new NodeChoice(groups.hosting(), groups.placement().latest()).mostShards();
-    groups.setup.usage().mirror(usage.figures(), expiring, (double) most / Shards.COUNT);
+    groups.setup.usage().mirror(usage.figures(), (double) most / Shards.COUNT);
   }
 
   private void guide(String group, MovableMember member, Map<String, String> addresses) {

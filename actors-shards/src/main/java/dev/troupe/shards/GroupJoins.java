@@ -7,20 +7,22 @@ import dev.troupe.raft.kv.KvSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /** Adds groups and spreads them, after the checks that this needs. */
-record GroupJoins(Config config, StoreHost host, StorePart part) {
+record GroupJoins(ActorSystem<?> system, StorePart part) {
   /** For a page of small keys, or a session. */
   private static final int ENTRY_MARGIN = 320 << 10;
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
   private static final int LOOKS = 100;
 
   /** A group needs all its founders. */
@@ -81,20 +83,26 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
     for (Map.Entry<String, String> node : nodes.entrySet()) {
       able =
           able.thenAcceptBoth(
-              host.askVersion(node.getValue()),
-              (before, version) -> requireAnswer(node.getKey(), version));
+              answers(node.getValue()), (before, answers) -> requireAnswer(node.getKey(), answers));
     }
     return able;
   }
 
   private boolean anyRowFitsAnEntry() {
+    Config config = system.settings().config();
     KvSettings limits = KvSettings.of(config);
     return RaftSettings.of(config).maxCommandBytes() - ENTRY_MARGIN
         >= (long) limits.maxKeyBytes() + limits.maxValueBytes();
   }
 
-  private static void requireAnswer(String node, Optional<StoreVersion> answer) {
-    if (answer.isEmpty()) {
+  private CompletionStage<Boolean> answers(String address) {
+    var there = StoreReport.reporterAt(system, address);
+    return AskPattern.ask(there, StoreReport.Ask::new, ASK_LIMIT, system.scheduler())
+        .handle((report, silent) -> report != null);
+  }
+
+  private static void requireAnswer(String node, boolean answers) {
+    if (!answers) {
       throw new ShardException(node + " does not answer; this change needs all nodes", false);
     }
   }

@@ -1,6 +1,5 @@
 package dev.troupe.shards;
 
-import dev.troupe.raft.Call;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus;
@@ -49,9 +48,6 @@ final class Groups {
 
   /** The leaders of the groups that live elsewhere, by hearsay. */
   private final Map<String, Optional<String>> elsewhere = new ConcurrentHashMap<>();
-
-  /** True once a call has shown that all members take {@linkplain Call#mayBeLarge large ones}. */
-  volatile boolean takeLargeCalls;
 
   Groups(ShardSetup setup, Executor starting) {
     this.setup = setup;

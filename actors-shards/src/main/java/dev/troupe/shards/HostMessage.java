@@ -57,16 +57,13 @@ sealed interface HostMessage extends GroupHost.Command, KryoMessage {
   /**
    * What one node holds, or the fullest of several.
    *
-   * @param expiring by shard, the keys with a deadline; of all those nodes
+   * @param expiring a zero for each shard, because the oldest program beside this one needs that
+   *     many
    */
   @Growing
   record Usage(KvUsage.Figures figures, List<Long> expiring) implements KryoMessage {
     Usage and(Usage other) {
-      Long[] most = expiring.toArray(Long[]::new);
-      for (int shard = 0; shard < most.length; shard++) {
-        most[shard] = Math.max(most[shard], other.expiring.get(shard));
-      }
-      return new Usage(other.room() < room() ? other.figures : figures, List.of(most));
+      return other.room() < room() ? other : this;
     }
 
     private long room() {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -63,12 +64,10 @@ final class NodeMembers implements ShardSetup.Members {
     if (!votes && Shards.staysOnVoters(group)) {
       return raft.connect(group);
     } else if (group.equals(Shards.FIRST_GROUP)) {
-      return host.startFirst(
-          raft,
-          new GroupSpec(group, node.name(), host.firstVoters(), host.joins(), machine, quick));
+      return host.startFirst(raft, spec(group, host.firstVoters(), host.joins(), machine));
     }
     SortedMap<String, String> voters = founders.members(group, first);
-    var spec = new GroupSpec(group, node.name(), voters, founders.joins(group), machine, quick);
+    var spec = spec(group, voters, founders.joins(group), machine);
     if (group.equals(Shards.CONTROLLER)) {
       return raft.start(spec);
     }
@@ -114,5 +113,14 @@ final class NodeMembers implements ShardSetup.Members {
                 resolver.resolveActorRef(address + "/system/" + GroupHost.NAME).tell(message),
             founders::see);
     system.systemActorOf(GroupHost.create(groups, setup), GroupHost.NAME, Props.empty());
+  }
+
+  private GroupSpec spec(
+      String group,
+      SortedMap<String, String> voters,
+      boolean joins,
+      Supplier<StateMachine> machine) {
+    return new GroupSpec(
+        group, node.name(), voters, joins, machine, quick, false, Optional.empty());
   }
 }

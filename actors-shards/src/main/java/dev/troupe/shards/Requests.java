@@ -2,8 +2,8 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.SessionOpened;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvFootprint;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.Job.Request;
 import dev.troupe.shards.Operation.InSession;
 import java.util.Arrays;
@@ -47,9 +47,9 @@ final class Requests {
 
   private Operation command(Call call) {
     byte[] command = call.payload();
-    if (command.length < 2 || (command[1] & KvCommand.REVISED) == 0) {
+    if (command.length < 2 || !Revision.HIDES_DUE_KEYS.isIn(command[1])) {
       command = Arrays.copyOf(command, Math.max(2, command.length));
-      KvCommand.addFlag(command, KvCommand.REVISED); // each member of a sharded store knows it
+      Revision.HIDES_DUE_KEYS.mark(command);
     }
     if (call.session() == Call.NO_SESSION) {
       return new Operation(command, null);

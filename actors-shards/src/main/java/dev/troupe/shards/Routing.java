@@ -55,9 +55,6 @@ final class Routing {
   /** Begins all that can be begun. */
   void advance() {
     for (Job job = jobs.next(); job != null; job = jobs.next()) {
-      if (job.first.call().mayBeLarge()) {
-        groups.takeLargeCalls = true;
-      }
       route(job);
     }
     local.send();

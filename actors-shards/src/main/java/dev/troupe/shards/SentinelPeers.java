@@ -28,9 +28,6 @@ final class SentinelPeers implements Peers {
   private static final String NAME = "store-ports";
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Nodes before it cannot read the question. */
-  private static final int REVISION = 6;
-
   private final ClusterNode node;
   private final StoreHost host;
   private final StorePart part;
@@ -87,7 +84,7 @@ final class SentinelPeers implements Peers {
   @Override
   public void ask(String name, boolean forClients, Consumer<Node> answer) {
     String address = addresses.resolve(part.members().members()).get(name);
-    if (address != null && part.version().used() >= REVISION) {
+    if (address != null) {
       ActorRef<Ask> other =
           ActorRefResolver.get(node.system()).resolveActorRef(address + "/system/" + NAME);
       AskPattern.<Ask, Listening>ask(

@@ -99,13 +99,7 @@ public final class ShardAdmin {
   /** Where the groups live. */
   @InternalApi
   public CompletionStage<Hosting> hosting() {
-    return askController(new GetHosting(), Hosted.class)
-        .thenApply(Hosted::hosting)
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof ShardException older && older.isRefused()
-                    ? CompletableFuture.completedFuture(Hosting.NONE)
-                    : CompletableFuture.failedFuture(failure));
+    return askController(new GetHosting(), Hosted.class).thenApply(Hosted::hosting);
   }
 
   private CompletionStage<Hosting> ifSpread(ShardMessage request) {

@@ -43,7 +43,7 @@ final class ShardController implements StateMachine {
   record Saved(List<ShardConfiguration> configurations, Placement placement)
       implements KryoMessage {}
 
-  /** Only of a spread store, so that earlier releases can read the snapshots of any other. */
+  /** The snapshot of a spread store. */
   record SavedSpread(Saved saved, Hosting hosting) implements KryoMessage {}
 
   private final Consumer<ControllerState> listener;

@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.kv.events.FeedPage;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.GroupState.Saved;
 import dev.troupe.shards.ShardMessage.Abort;
 import dev.troupe.shards.ShardMessage.Commit;
@@ -187,7 +188,9 @@ final class ShardMachine implements StateMachine {
       return read.work().operations().stream().map(Operation::command);
     } else if (query instanceof ReadRows read) {
       return read.scope().keys().stream()
-          .map(key -> KvCommand.encode(KvOp.WATCH, KvCommand.REVISED, 0, 0, key.bytes()));
+          .map(
+              key ->
+                  KvCommand.encode(KvOp.WATCH, Revision.HIDES_DUE_KEYS.flag(), 0, 0, key.bytes()));
     }
     return query instanceof Survey survey ? Stream.of(survey.command()) : Stream.empty();
   }

@@ -66,7 +66,6 @@ sealed interface ShardMessage extends KryoMessage {
   /** That leader has committed the voters of the order, at this index or before. */
   record Carried(String group, long order, long term, long index) implements OfHosting {}
 
-  /** A controller of an earlier release rejects it. */
   record GetHosting() implements Query {}
 
   record Hosted(Hosting hosting) implements ShardMessage {}

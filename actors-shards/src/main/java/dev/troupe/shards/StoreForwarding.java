@@ -6,7 +6,6 @@ import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.kv.KvUsage;
-import dev.troupe.raft.version.ClusterVersion;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
@@ -75,11 +74,16 @@ final class StoreForwarding implements StorePart {
     return part;
   }
 
-  /** Only its version is asked for. */
+  /** It only shows that this node answers. */
   private StoreReport report() {
     String address = node.system().address().toString();
     return new StoreReport(
-        node.name(), address, members, Map.of(), version(), setup.usage().figures(0));
+        node.name(),
+        address,
+        members,
+        Map.of(),
+        new StoreReport.Serving(),
+        setup.usage().figures(0));
   }
 
   @Override
@@ -90,11 +94,6 @@ final class StoreForwarding implements StorePart {
   @Override
   public Configuration members() {
     return members;
-  }
-
-  @Override
-  public StoreVersion version() {
-    return StoreVersion.of(ClusterVersion.get(node.system()));
   }
 
   @Override
@@ -179,7 +178,7 @@ final class StoreForwarding implements StorePart {
           reports
               .problem(onVoters.stream())
               .or(groups::problem)
-              .or(() -> StoreVersion.problem(ClusterVersion.get(node.system())));
+              .or(() -> StorePart.problemOfVersion(node.system()));
     }
 
     private void follow(String group) {

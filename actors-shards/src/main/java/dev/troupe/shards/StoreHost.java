@@ -5,9 +5,7 @@ import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a program that manages the voters itself gives to {@link StoreNode#start}. */
@@ -23,9 +21,6 @@ public interface StoreHost {
 
   /** Whether this node waits to be added to a store that exists. */
   boolean joins();
-
-  /** Asks the node at an address; empty if it does not answer within seconds, or has no store. */
-  CompletionStage<Optional<StoreVersion>> askVersion(String address);
 
   /** Starts this node's member of the first group. */
   default GroupClient startFirst(Raft raft, GroupSpec spec) {

@@ -20,7 +20,7 @@ final class StoreKryo implements KryoModule {
   public void register(KryoTable table) {
     table.add(695, StoreReport.Ask.class);
     table.add(696, StoreReport.class);
-    table.add(697, StoreVersion.class);
+    table.add(697, StoreReport.Serving.class);
     table.add(698, KvUsage.Figures.class);
     table.continueIn(70_880, 70_899);
     table.add(70_880, ClusterCensus.Ask.class);

@@ -10,7 +10,6 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
-import dev.troupe.raft.version.ClusterVersion;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +30,6 @@ final class StoreMembers implements StorePart {
   private final NodeMembers own;
   private final MemberAddresses addresses;
   private final GroupUpkeep upkeep;
-
-  private final ClusterVersion version;
   private final ShardedStore store;
   private volatile List<RaftStatus> last = List.of();
   private volatile Configuration members = Configuration.NONE;
@@ -47,7 +44,6 @@ final class StoreMembers implements StorePart {
     this.maxBytes = KvSettings.of(system.settings().config()).maxBytes();
     this.own = new NodeMembers(node, host, quick);
     this.addresses = new MemberAddresses(node.name(), host.addresses(), host.joins());
-    this.version = ClusterVersion.get(system);
     this.store =
         ShardedStore.start(
             system,
@@ -121,7 +117,7 @@ final class StoreMembers implements StorePart {
         node.system().address().toString(),
         asConfigured(members),
         leads,
-        version(),
+        new StoreReport.Serving(),
         usage.figures(maxBytes));
   }
 
@@ -140,7 +136,7 @@ final class StoreMembers implements StorePart {
     if (member().flatMap(RaftStatus::leader).isEmpty()) {
       return Optional.of("no leader known");
     }
-    return StoreVersion.problem(version)
+    return StorePart.problemOfVersion(node.system())
         .or(this::problemOfFurtherGroups)
         .or(store.known()::problem);
   }
@@ -171,11 +167,6 @@ final class StoreMembers implements StorePart {
   @Override
   public Configuration members() {
     return members;
-  }
-
-  @Override
-  public StoreVersion version() {
-    return StoreVersion.of(version);
   }
 
   @Override

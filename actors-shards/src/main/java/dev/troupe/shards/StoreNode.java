@@ -18,7 +18,6 @@ import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.raft.redis.RedisSettings;
 import dev.troupe.raft.redis.sentinel.SentinelSettings;
-import dev.troupe.raft.version.ClusterVersion;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.BindException;
@@ -77,11 +76,6 @@ public final class StoreNode implements Extension {
     this.host = host;
     this.config = node.system().settings().config();
     check(config);
-    ClusterVersion.get(node.system())
-        .refuseMixIf(
-            other ->
-                host.askVersion(other)
-                    .thenApply(told -> told.filter(StoreVersion::isBeforeRevision5).isPresent()));
     boolean quick = RedisSettings.of(config).onMembersThread();
     if (host.firstVoters().containsKey(node.name())) {
       part = StoreMembers.start(node, host, usage, quick);
@@ -179,8 +173,7 @@ public final class StoreNode implements Extension {
             usage,
             part::member,
             host::isRemoved,
-            between,
-            ClusterVersion.get(node.system())::current);
+            between);
     String where = redis.host() + ":" + redis.port() + " (troupe.redis.port)";
     try {
       port.set(PortBinding.await(binding, where));
@@ -255,7 +248,7 @@ public final class StoreNode implements Extension {
    * spread store. The first join cannot be undone.
    */
   public CompletionStage<ShardConfiguration> join(List<String> groups) {
-    return new GroupJoins(config, host, part).join(groups);
+    return new GroupJoins(node.system(), part).join(groups);
   }
 
   /**
@@ -265,10 +258,10 @@ public final class StoreNode implements Extension {
    *
    * @param copies 3 to 9
    * @return completes when the controller knows the nodes, so that a {@link #join} can follow;
-   *     fails with a {@link ShardException}, as when a voter is down or of an earlier release
+   *     fails with a {@link ShardException}, as when a voter is down
    */
   public CompletionStage<Void> spread(int copies) {
-    return new GroupJoins(config, host, part).spread(copies);
+    return new GroupJoins(node.system(), part).spread(copies);
   }
 
   /** Why this node cannot serve all commands now; empty if it can. Up to a second old. */
@@ -313,12 +306,6 @@ public final class StoreNode implements Extension {
   /** The store's members, as far as this node knows. */
   public Configuration members() {
     return part.members();
-  }
-
-  /** What this node tells the others of its version. */
-  @InternalApi
-  public StoreVersion version() {
-    return part.version();
   }
 
   /** Brings {@link #problem} up to date with a {@link Raft#status} that the caller has at hand. */

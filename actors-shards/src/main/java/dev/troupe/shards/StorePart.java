@@ -2,8 +2,10 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.version.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What a node has of the store: members, or a way to the voters. No method blocks. */
 sealed interface StorePart permits StoreMembers, StoreForwarding {
@@ -12,7 +14,12 @@ sealed interface StorePart permits StoreMembers, StoreForwarding {
   /** Of the first group; none until they are known. */
   Configuration members();
 
-  StoreVersion version();
+  /** A new node is not ready before it knows which commands it may serve. */
+  static Optional<String> problemOfVersion(ActorSystem<?> system) {
+    return ClusterVersion.get(system).isKnown()
+        ? Optional.empty()
+        : Optional.of("the other members have not told their versions yet");
+  }
 
   /** Why this node cannot serve all commands now. */
   Optional<String> problem();

@@ -27,7 +27,7 @@ record StoreReport(
     String address,
     Configuration members,
     Map<String, Long> leads,
-    StoreVersion version,
+    Serving serving,
     KvUsage.Figures usage)
     implements KryoMessage {
 
@@ -35,6 +35,10 @@ record StoreReport(
   static final String REPORTER = "store-reporter";
 
   record Ask(ActorRef<StoreReport> replyTo) implements KryoMessage {}
+
+  /** Says that the node has a store. The oldest program beside this one takes null for silence. */
+  @Growing
+  record Serving() implements KryoMessage {}
 
   static void serve(ActorSystem<?> system, Supplier<StoreReport> report) {
     Behavior<Ask> reporter =

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * that must survive: if its node dies, each group's {@link Resolver} ends the transaction.
  */
 final class TwoPhaseCommit {
-  /** Leaders of earlier releases answer at once, and a holder needs a few rounds of Raft. */
+  /** A leader may answer at once, and a holder needs a few rounds of Raft. */
   private static final int ASKED_AT_ONCE = 32;
 
   /** A transaction that is slower than the groups' patience would be aborted again and again. */

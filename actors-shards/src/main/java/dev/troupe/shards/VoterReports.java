@@ -32,7 +32,7 @@ final class VoterReports {
     return byName.values().stream().map(Heard::report);
   }
 
-  /** Only a voter's own word counts: so it is reachable, and of a version that answers us. */
+  /** Only a voter's own word counts: so it is reachable. */
   Optional<StoreReport> leader(String group) {
     return all()
         .filter(report -> report.leads().containsKey(group))

@@ -7,6 +7,7 @@ import dev.troupe.raft.kv.KvRow;
 import dev.troupe.raft.kv.KvScratch;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.events.FeedEvent;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.Operation.InSession;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.SessionRules.Session;
@@ -25,7 +26,10 @@ import java.util.stream.Stream;
 final class Workspace {
   private static final int REPLY_BYTES = 4 << 20;
 
-  /** A larger reply travels beside its message, which nodes before revision 6 cannot read. */
+  /**
+   * Of a command without {@link Revision#MEASURED_LIMITS}; a larger reply travels beside its
+   * message.
+   */
   static final int LARGEST_REPLY = 48 << 20;
 
   private static final byte[] TOO_LARGE =
@@ -59,7 +63,8 @@ final class Workspace {
     for (int i = 0; i < operations.size() && bytes < REPLY_BYTES; i++) {
       Result result = runner.apply(operations.get(i));
       boolean fits =
-          result.reply().length <= LARGEST_REPLY || isOfRevision6(operations.get(i).command());
+          result.reply().length <= LARGEST_REPLY
+              || Revision.MEASURED_LIMITS.isIn(operations.get(i).command()[1]);
       results.add(!fits ? Result.of(TOO_LARGE) : result);
       bytes += results.get(i).reply().length;
       if (!goesOn.test(i)) {
@@ -111,12 +116,9 @@ final class Workspace {
                 : (key, row) -> changed.put(RowKey.of(key), row));
     messages.addAll(scratch.messages());
     executed =
-        op != KvOp.EXEC || !(Resp.isNull(reply) || (isOfRevision6(command) && reply[0] == '-'));
+        op != KvOp.EXEC
+            || !(Resp.isNull(reply) || (Revision.ATTEMPTS.isIn(command[1]) && reply[0] == '-'));
     return reply;
-  }
-
-  private static boolean isOfRevision6(byte[] command) {
-    return (command[1] & KvCommand.REVISION_6) != 0;
   }
 
   /** False if the last operation was a session's repeat or undone, or a watched key had changed. */

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvStateMachine;
+import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,7 +103,8 @@ class GrowthTest {
       shop.start('A', "ABC");
       shop.start('B', "ABC");
       shop.redis('B', it -> it.set("seat", "ada"));
-      assertThat(StoreNode.get(shop.system('B')).version().used()).isEqualTo(KvCommand.REVISION);
+      assertThat(ClusterVersion.get(shop.system('B')).current())
+          .isEqualTo(ClusterVersion.OF_PROGRAM);
       assertThat(StoreNode.get(shop.system('B')).members().voters()).hasSize(3);
     }
   }

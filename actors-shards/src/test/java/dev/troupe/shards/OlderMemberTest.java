@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
-import java.util.List;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
@@ -24,12 +23,11 @@ class OlderMemberTest {
   void itIsDownedAfterTheRiseAndAMemberWithoutTroupeStays() {
     try (Application shop = new Application(folder)) {
       shop.start('A', "A");
-      Await.until(() -> ClusterVersion.get(shop.system('A')).current() == 6);
+      Await.until(
+          () -> ClusterVersion.get(shop.system('A')).current() == ClusterVersion.OF_PROGRAM);
       shop.startPlain('B', "A");
       shop.startPlain('C', "A");
-      for (String actor : List.of("shared-raft-beat", "raft-heartbeats")) {
-        shop.system('B').systemActorOf(Behaviors.ignore(), actor, Props.empty());
-      }
+      shop.system('B').systemActorOf(Behaviors.ignore(), "raft-heartbeats", Props.empty());
 
       Await.asserted(
           Application.LIMIT,

@@ -15,12 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -241,11 +239,6 @@ class StoreNodeTest {
     @Override
     public boolean joins() {
       return true;
-    }
-
-    @Override
-    public CompletionStage<Optional<StoreVersion>> askVersion(String address) {
-      return new ClusterHost(node).askVersion(address);
     }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.kv.KvUsage;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ class VoterReportsTest {
         name,
         TWO,
         leads,
-        new StoreVersion(3, 3, Optional.of(false), true, true),
+        new StoreReport.Serving(),
         new KvUsage.Figures(10, 10, maxBytes, 0, 0, 0));
   }
 

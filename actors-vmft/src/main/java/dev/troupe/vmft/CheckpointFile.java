@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * The format of a checkpoint: the entries of a state transfer, each after its CRC-32C and length.
- * The time comes last, where an older release does not read.
+ * The time comes last.
  */
 final class CheckpointFile {
   static final int TRAILER_BYTES = 16;
@@ -73,7 +73,7 @@ final class CheckpointFile {
     return bytes.putInt(Hashes.crc32c(bytes.array(), 0, TRAILER_BYTES)).array();
   }
 
-  /** From a file's last bytes; empty if an older release has written it. */
+  /** From a file's last bytes; empty if the file ends without a time. */
   static Optional<Instant> timeIn(byte[] tail) {
     Instant time = Instant.ofEpochMilli(ByteBuffer.wrap(Arrays.copyOf(tail, Long.BYTES)).getLong());
     return Arrays.equals(tail, trailer(time)) ? Optional.of(time) : Optional.empty();

@@ -39,35 +39,6 @@ public record GuestStatus(
     boolean needsAttention)
     implements KryoMessage {
 
-  /** Of a guest without a checkpoint, which needs attention if it has failed. */
-  public GuestStatus(
-      GuestSpec spec,
-      String program,
-      State state,
-      long epoch,
-      Optional<String> primary,
-      Optional<String> backup,
-      String detail,
-      List<Endpoint> gateways,
-      Figures figures,
-      long takeovers,
-      long divergences) {
-    this(
-        spec,
-        program,
-        state,
-        epoch,
-        primary,
-        backup,
-        detail,
-        gateways,
-        figures,
-        takeovers,
-        divergences,
-        Optional.empty(),
-        state == State.FAILED);
-  }
-
   /** What a client of the guest can expect. */
   public enum State {
     /** Its program is being fetched, compiled or started, or its checkpoint read. */

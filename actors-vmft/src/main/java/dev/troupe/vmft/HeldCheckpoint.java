@@ -10,8 +10,8 @@ import java.util.Optional;
 record HeldCheckpoint(Heartbeat holder, long epoch, Optional<Instant> time) {
 
   /**
-   * The epoch comes first, because the nodes' clocks may differ. One without a time is from an
-   * older release, which wrote them only at a stop.
+   * The epoch comes first, because the nodes' clocks may differ. One without a time was written at
+   * a stop, so it is the last of its epoch.
    */
   static Optional<HeldCheckpoint> newest(Nodes nodes, Guest guest) {
     return nodes.up().stream()

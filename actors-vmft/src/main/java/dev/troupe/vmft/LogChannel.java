@@ -4,7 +4,6 @@ import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.VmMessage.Log;
 import dev.troupe.vmft.VmMessage.Stage;
-import dev.troupe.vmft.machine.Machine;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -23,7 +22,6 @@ final class LogChannel {
   private Stage stage = Stage.STARTING;
   private long protectedFrom = Long.MAX_VALUE;
   private long replayed;
-  private int revision;
   private long lagNanos;
   private long silentTicks;
 
@@ -49,7 +47,6 @@ final class LogChannel {
 
   void onAck(Ack ack) {
     silentTicks = 0;
-    revision = Math.min(ack.revision(), Machine.REVISION);
     stage = ack.stage().compareTo(stage) > 0 ? ack.stage() : stage;
     buffer.acknowledge(ack.received());
     replayed = Math.max(replayed, ack.replayed());
@@ -88,11 +85,6 @@ final class LogChannel {
   /** What the buffers of both copies hold together. */
   long unreplayedBytes() {
     return buffer.end() - replayed;
-  }
-
-  /** The newest that both machines know. */
-  int revision() {
-    return revision;
   }
 
   long lagNanos() {

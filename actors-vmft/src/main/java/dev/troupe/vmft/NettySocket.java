@@ -156,7 +156,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     channel.close();
   }
 
-  /** Lost bytes get credit too, or a guest of an older release would wait for it for ever. */
+  /** Lost bytes get credit too, since the guest counts them as on their way. */
   private void onWritten(boolean isSuccess, int bytes) {
     if (!isSuccess) {
       isBroken = true;

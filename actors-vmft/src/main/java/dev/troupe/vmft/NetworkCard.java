@@ -69,7 +69,7 @@ final class NetworkCard {
     this.maxConnections = maxConnections;
   }
 
-  void receive(Arrival arrival, int revision, List<Input> inputs) {
+  void receive(Arrival arrival, List<Input> inputs) {
     Session session = session(arrival);
     emitted.computeIfAbsent(session.index, any -> new ArrayList<>());
     while (session.acknowledged < arrival.acknowledged()) {
@@ -77,7 +77,7 @@ final class NetworkCard {
     }
     for (Packet packet : arrival.packets()) {
       session.received += packet.size();
-      receive(session, packet, revision, inputs);
+      receive(session, packet, inputs);
     }
     if (arrival.isLast()) {
       session.uncredited.keySet().forEach(at -> inputs.add(new Input.Reset(session.inMachine(at))));
@@ -105,11 +105,11 @@ final class NetworkCard {
     return opened;
   }
 
-  private void receive(Session session, Packet packet, int revision, List<Input> inputs) {
+  private void receive(Session session, Packet packet, List<Input> inputs) {
     long at = packet.connection();
     long connection = session.inMachine(at);
     if (packet.kind() == Kind.OPEN && connections() >= maxConnections) {
-      emit(session, revision == 0 ? Packet.of(Kind.CLOSE, at) : Packet.reset(at));
+      emit(session, Packet.reset(at));
     } else if (packet.kind() == Kind.OPEN || session.uncredited.containsKey(at)) {
       session.uncredited.merge(at, packet.bytes().length, Integer::sum);
       inputs.add(

@@ -5,8 +5,7 @@ import dev.troupe.kryo.KryoMessage;
 /**
  * One event of a client's connection, in either direction.
  *
- * @param count the bytes of a credit. It also marks a {@link #reset} and a {@link #broken} pipe, as
- *     a node of an older release would drop a segment with a further kind.
+ * @param count the bytes of a credit. It also marks a {@link #reset} and a {@link #broken} pipe.
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Packet(Kind kind, long connection, int count, byte[] bytes) implements KryoMessage {

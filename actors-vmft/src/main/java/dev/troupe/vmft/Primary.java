@@ -250,14 +250,13 @@ final class Primary extends CopyState {
     isStepping = true;
     List<Arrival> arrivals = gateways.takeInput();
     boolean isLogged = state.logs();
-    int revision = isLogged ? log.revision() : Machine.REVISION;
     boolean isHashed = unhashedTicks >= settings.ticks(settings.hashEvery());
     unhashedTicks = isHashed || !isLogged ? -1 : Math.max(0, unhashedTicks);
     Vm vm = copy.vm;
     copy.submit(
         this,
         () -> {
-          Vm.Recorded step = vm.record(arrivals, revision, this::guestTime, host.random());
+          Vm.Recorded step = vm.record(arrivals, this::guestTime, host.random());
           List<byte[]> entries = new ArrayList<>();
           if (isLogged && step.entry().isPresent()) {
             entries.add(step.entry().get().encode());

@@ -72,12 +72,11 @@ final class Vm {
   }
 
   /** Executes a step as the primary. */
-  Recorded record(
-      List<Arrival> arrivals, int revision, LongSupplier clock, RandomGenerator random) {
+  Recorded record(List<Arrival> arrivals, LongSupplier clock, RandomGenerator random) {
     long position = machine.position();
     Readings.Recording readings = new Readings.Recording(machine, time, clock, random);
-    List<Traffic> traffic = execute(arrivals, revision, readings);
-    Executed entry = new Executed(position, arrivals, readings.taken, revision);
+    List<Traffic> traffic = execute(arrivals, readings);
+    Executed entry = new Executed(position, arrivals, readings.taken, Machine.REVISION);
     return new Recorded(hasCrashed() ? Optional.empty() : Optional.of(entry), view(traffic));
   }
 
@@ -90,7 +89,7 @@ final class Vm {
     if (entry instanceof Executed step) {
       require(step.position() == machine.position(), "it has made other system calls");
       Readings.Replaying readings = new Readings.Replaying(machine, time, step.readings());
-      var unused = execute(step.arrivals(), step.revision(), readings);
+      var unused = execute(step.arrivals(), readings);
       if (hasCrashed()) {
         throw new Divergence("it alone has crashed: " + end.orElseThrow().reason());
       }
@@ -114,10 +113,9 @@ final class Vm {
     }
   }
 
-  private List<Traffic> execute(List<Arrival> arrivals, int revision, Readings readings) {
+  private List<Traffic> execute(List<Arrival> arrivals, Readings readings) {
     List<Input> inputs = new ArrayList<>();
-    arrivals.forEach(arrival -> card.receive(arrival, revision, inputs));
-    machine.behaveAs(revision);
+    arrivals.forEach(arrival -> card.receive(arrival, inputs));
     Step step = machine.run(inputs, readings);
     time = readings.time;
     wakeAt = step.outcome() instanceof Step.Waiting waiting ? waiting.wakeAt() : Step.Waiting.NEVER;

@@ -46,7 +46,8 @@ interface VmMessage extends KryoMessage {
   /**
    * How many bytes of the log the backup has, and how many it has executed.
    *
-   * @param revision the newest that its machine knows
+   * @param revision {@link Machine#REVISION}, without which a primary of cluster version 6 would
+   *     behave as revision 0
    */
   @Growing
   record Ack(

@@ -1,8 +1,10 @@
 package dev.troupe.zookeeper;
 
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** One entry of a znode's access control list: what an identity may do, as a sum of the bits. */
+@InternalApi
 public record Acl(int perms, Id id) {
   public static final int READ = 1;
   public static final int WRITE = 2;

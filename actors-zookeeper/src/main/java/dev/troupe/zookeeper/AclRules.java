@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Who may do what with a znode. An ACL holds for its own znode, not for the children. */
+@InternalApi
 public final class AclRules {
   /** Each write of a znode goes through the list. */
   private static final int MAX_ENTRIES = 1_000;

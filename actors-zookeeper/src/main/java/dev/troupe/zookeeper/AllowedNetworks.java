@@ -5,6 +5,4 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** The networks whose machines may connect to the port. An empty list lets all connect. */
 @InternalApi
-public record AllowedNetworks(IpNetworks networks) {
-  static final AllowedNetworks ALL = new AllowedNetworks(IpNetworks.NONE);
-}
+public record AllowedNetworks(IpNetworks networks) {}

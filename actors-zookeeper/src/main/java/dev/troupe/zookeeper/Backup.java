@@ -23,6 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Writes a file of znodes that {@link ZooKeeperMember#restore} takes. It has a header, the znodes,
  * the highest zxid among them and a checksum. Ephemerals are left out, as their sessions are.
  */
+@InternalApi
 public final class Backup {
   private static final byte[] HEADER = "troupe zookeeper backup 1\n".getBytes(US_ASCII);
 
@@ -114,7 +115,6 @@ public final class Backup {
    *
    * @param paths gives a znode's path in the copy, or nothing to leave it out
    */
-  @InternalApi
   public static long copy(
       InputStream from, OutputStream to, Function<String, Optional<String>> paths)
       throws IOException {

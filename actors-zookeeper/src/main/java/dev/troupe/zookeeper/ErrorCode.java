@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** Why a request failed, with the number that ZooKeeper's clients know. */
+@InternalApi
 public enum ErrorCode {
   /** In a multi that failed: this operation would have succeeded. */
   OK(0),

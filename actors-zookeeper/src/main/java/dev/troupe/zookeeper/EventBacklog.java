@@ -2,11 +2,13 @@ package dev.troupe.zookeeper;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The heap of the watch events that wait for one connection. Requests bound its other replies, but
  * others' writes make its events.
  */
+@InternalApi
 public final class EventBacklog {
   /** What all connections of a server, or of a port, may hold together. */
   public static final class Room {

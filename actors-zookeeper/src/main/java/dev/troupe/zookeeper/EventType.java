@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** What a watch tells. */
+@InternalApi
 public enum EventType {
   CREATED(1),
   DELETED(2),

@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * A connection's first message.
  *
@@ -7,6 +9,7 @@ package dev.troupe.zookeeper;
  * @param timeoutMillis the session timeout that the client wishes for
  * @param session the one to go on with, or 0 for a new one
  */
+@InternalApi
 public record Handshake(long lastZxidSeen, int timeoutMillis, long session, byte[] password) {
   public static final int PASSWORD_BYTES = 16;
 }

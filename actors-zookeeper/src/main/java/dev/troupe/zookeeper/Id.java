@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** An identity that a connection has proved, or that an {@link Acl} names. */
+@InternalApi
 public record Id(String scheme, String id) {
   public static final String WORLD = "world";
   public static final String AUTH = "auth";

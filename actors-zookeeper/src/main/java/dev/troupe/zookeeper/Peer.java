@@ -10,6 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  * breaks. No method blocks. The peer bounds the requests that it has sent and that have no reply
  * yet.
  */
+@InternalApi
 public interface Peer {
   /** Sends replies. The list belongs to the peer from then on. */
   void send(List<Reply> replies);
@@ -21,7 +22,6 @@ public interface Peer {
   String address();
 
   /** The user of the cluster's list that the port has logged in. */
-  @InternalApi
   default Optional<Login> user() {
     return Optional.empty();
   }

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What a server asks of its group: connections, writes, touches, and the zxid for a sync. */
@@ -61,7 +60,7 @@ final class Proposer {
   private final Consumer<ZooKeeperServer.Command> self;
   private final ZooKeeperSettings settings;
   private final Supplier<ZooKeeperEvent.Limits> limits;
-  private final IntSupplier pieceBytes;
+  private final int pieceBytes;
   private final String member;
   private final long server;
   private final Map<Long, Touch> touches = new LinkedHashMap<>();
@@ -107,18 +106,17 @@ final class Proposer {
         ZooKeeperKryo.CODEC.toBytes(
             new ZooKeeperEvent.Written(
                 origin, session, sequence, ids, limits.get(), SaslIds.stored(write)));
-    int length = pieceBytes.getAsInt();
-    if (whole.length <= length) {
+    if (whole.length <= pieceBytes) {
       propose(connection, sequence, whole);
       return;
     }
-    for (int from = 0; from < whole.length; from += length) {
-      int to = Math.min(whole.length, from + length);
+    for (int from = 0; from < whole.length; from += pieceBytes) {
+      int to = Math.min(whole.length, from + pieceBytes);
       byte[] bytes = Arrays.copyOfRange(whole, from, to);
       boolean last = to == whole.length;
       propose(
           connection,
-          new ZooKeeperEvent.Piece(origin, session, sequence, from / length, bytes, last));
+          new ZooKeeperEvent.Piece(origin, session, sequence, from / pieceBytes, bytes, last));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * A response with its header.
  *
@@ -7,6 +9,7 @@ package dev.troupe.zookeeper;
  * @param zxid the state that it shows
  * @param receivers how many connections share this one object
  */
+@InternalApi
 public record Reply(int xid, long zxid, Response response, int receivers) {
   public static final int NOTIFICATION = -1;
   public static final int HEADER_BYTES = 16;

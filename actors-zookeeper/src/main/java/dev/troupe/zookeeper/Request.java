@@ -3,10 +3,12 @@ package dev.troupe.zookeeper;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a client asks within its session (§2.2). Data may be null, which is not the same as empty.
  */
+@InternalApi
 public sealed interface Request {
   /** In the place of a version: whatever the znode has. */
   int ANY_VERSION = -1;

@@ -2,8 +2,10 @@ package dev.troupe.zookeeper;
 
 import java.util.Collection;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a server tells a client. Responses share their arrays and lists with the tree. */
+@InternalApi
 public sealed interface Response {
 
   /** Its length on the wire, behind the header; exact for data, lists and a multi's results. */

@@ -6,7 +6,7 @@ import java.util.List;
  * The log, the tree and backups hold {@code sasl:NAME} as {@code x509:sasl:NAME}. Each version of
  * the state machine treats that as SASL needs it: it is valid, matches by equality, and counts for
  * "auth". The scheme {@code sasl} itself must stay invalid there, because logs hold writes that
- * were refused for it, and members of the first version refuse it.
+ * were refused for it.
  *
  * <p>No certificate proves such an identity: a subject begins with a keyword or an OID, and "=".
  */

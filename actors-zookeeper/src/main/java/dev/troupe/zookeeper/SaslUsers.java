@@ -18,7 +18,6 @@ import org.apache.pekko.annotation.InternalApi;
 /** Who may log in by SASL. DIGEST-MD5 needs the passwords themselves, so no text shows them. */
 @InternalApi
 public final class SaslUsers {
-  static final SaslUsers NONE = new SaslUsers(Map.of(), Set.of());
 
   private static final String SECTION = "Server";
   private static final String PREFIX = "user_";

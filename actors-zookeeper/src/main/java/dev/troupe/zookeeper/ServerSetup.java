@@ -3,7 +3,6 @@ package dev.troupe.zookeeper;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.GroupClient;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,19 +20,8 @@ record ServerSetup(
     Feed feed,
     NodeClock clock,
     RandomGenerator random,
-    IntSupplier pieceBytes,
+    int pieceBytes,
     BooleanSupplier lacksRoom) {
-
-  ServerSetup(
-      String member,
-      ZooKeeperSettings settings,
-      GroupClient group,
-      Feed feed,
-      NodeClock clock,
-      RandomGenerator random,
-      IntSupplier pieceBytes) {
-    this(member, settings, group, feed, clock, random, pieceBytes, () -> false);
-  }
 
   /** Each write carries its limits, so that all members judge it alike. */
   ZooKeeperEvent.Limits limits() {

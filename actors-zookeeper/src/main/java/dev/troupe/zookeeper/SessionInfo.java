@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * A session as the group knows it.
  *
@@ -8,6 +10,7 @@ package dev.troupe.zookeeper;
  * @param expiresInMillis if the group hears no more of the client
  * @param ephemerals how many znodes it owns
  */
+@InternalApi
 public record SessionInfo(
     long id,
     int timeoutMillis,

@@ -24,10 +24,13 @@ record Snapshot(
     List<Session> sessions,
     Restoring restoring,
     DataTree tree) {
-  /** Members of the first version read no later one, so it is used wherever it is enough. */
+  /** The shorter form, for a state in which no session has pieces of a long write. */
   private static final int WITHOUT_PIECES = 2;
 
   private static final int FORMAT = 3;
+
+  /** Its sessions count in log time, and it names only the next tick. */
+  private static final int WITHOUT_CLOCK = 1;
 
   void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream, 1 << 16));
@@ -90,7 +93,7 @@ record Snapshot(
   }
 
   private static SessionClock clock(DataInputStream in, int format, long time) throws IOException {
-    if (format == 1) { // its sessions count in log time, and it names only the next tick
+    if (format == WITHOUT_CLOCK) {
       in.skipNBytes(Long.BYTES);
       return SessionClock.startedAt(time);
     }

@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A znode's metadata, in the order of the wire. */
+@InternalApi
 public record Stat(
     long czxid,
     long mzxid,

@@ -23,8 +23,7 @@ final class Warnings {
           case MARSHALLING_ERROR ->
               request instanceof Request.Read
                   ? "the reply would exceed troupe.zookeeper.max-reply-bytes"
-                  : "it is malformed, or exceeds troupe.zookeeper.max-request-bytes"
-                      + " (which counts as 1 MiB at most until all members are upgraded)";
+                  : "it is malformed, or exceeds troupe.zookeeper.max-request-bytes";
           case QUOTA_EXCEEDED ->
               request instanceof Request.Write
                   ? "it would exceed a hard quota or troupe.zookeeper.max-tree-bytes, or disks are short of room"

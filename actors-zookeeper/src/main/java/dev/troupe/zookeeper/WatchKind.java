@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** The kinds of watches. The first two fire once (§2.1); the others stay. */
+@InternalApi
 public enum WatchKind {
   /** A znode's creation, data and deletion. */
   DATA,

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** A bounded part of one znode, as a client without identities would see it. */
+@InternalApi
 public sealed interface ZnodeView {
   int MAX_DATA_BYTES = 64 << 10;
   int MAX_CHILDREN = 200;

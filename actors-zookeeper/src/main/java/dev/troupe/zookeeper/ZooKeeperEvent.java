@@ -2,8 +2,10 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What stands in the group's log. The tree and the sessions follow from these and log time. */
+@InternalApi
 public sealed interface ZooKeeperEvent extends KryoMessage {
 
   /**

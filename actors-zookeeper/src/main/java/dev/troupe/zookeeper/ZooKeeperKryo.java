@@ -3,8 +3,10 @@ package dev.troupe.zookeeper;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of all that stands in the log or answers a query, each for life. */
+@InternalApi
 public final class ZooKeeperKryo implements KryoModule {
   static final KryoCodec CODEC = KryoCodec.of(new ZooKeeperKryo());
 

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,7 +41,7 @@ public final class ZooKeeperMember {
   public static final String GROUP = "zookeeper";
 
   /** The name of the server among the system's actors. */
-  public static final String SERVER = "zookeeper-server";
+  @InternalApi public static final String SERVER = "zookeeper-server";
 
   private static final int CATCH_UP_ROUNDS = 500;
   private static final long CATCH_UP_PAUSE_MILLIS = 10;
@@ -75,7 +74,8 @@ public final class ZooKeeperMember {
         system,
         self,
         ZooKeeperSettings.of(system.settings().config()),
-        machine -> Raft.get(system).start(new GroupSpec(GROUP, self, members, machine)));
+        machine -> Raft.get(system).start(new GroupSpec(GROUP, self, members, machine)),
+        () -> false);
   }
 
   /**
@@ -83,41 +83,13 @@ public final class ZooKeeperMember {
    *
    * @param group starts the group with this state machine, which is not a quick one
    */
-  public static ZooKeeperMember start(
-      ActorSystem<?> system,
-      String self,
-      ZooKeeperSettings settings,
-      Function<Supplier<StateMachine>, GroupClient> group) {
-    return start(system, self, settings, group, () -> true);
-  }
-
-  /**
-   * The same for a group that may have members of a version whose requests end at 1 MiB. Such a
-   * member stops at a longer write, until it is upgraded.
-   *
-   * @param upgraded whether the group has none, for good; until then longer requests are refused
-   */
-  public static ZooKeeperMember start(
-      ActorSystem<?> system,
-      String self,
-      ZooKeeperSettings settings,
-      Function<Supplier<StateMachine>, GroupClient> group,
-      BooleanSupplier upgraded) {
-    return start(system, self, settings, group, upgraded, () -> false);
-  }
-
   static ZooKeeperMember start(
       ActorSystem<?> system,
       String self,
       ZooKeeperSettings settings,
       Function<Supplier<StateMachine>, GroupClient> group,
-      BooleanSupplier upgraded,
       BooleanSupplier lacksRoom) {
-    IntSupplier pieceBytes =
-        () ->
-            settings.hasLongWrites() && upgraded.getAsBoolean()
-                ? ZooKeeperSettings.ENTRY_BYTES
-                : Integer.MAX_VALUE;
+    int pieceBytes = settings.hasLongWrites() ? ZooKeeperSettings.ENTRY_BYTES : Integer.MAX_VALUE;
     Feed feed = new Feed();
     GroupClient client = group.apply(() -> new ZooKeeperMachine(feed.forNewMachine()));
     return new ZooKeeperMember(
@@ -133,15 +105,9 @@ public final class ZooKeeperMember {
             lacksRoom));
   }
 
+  @InternalApi
   public ZooKeeperSettings settings() {
     return setup.settings();
-  }
-
-  /** The longest request that the member takes at present. */
-  public int maxRequestBytes() {
-    return setup.pieceBytes().getAsInt() == Integer.MAX_VALUE
-        ? Math.min(settings().maxRequestBytes(), ZooKeeperSettings.ENTRY_BYTES)
-        : settings().maxRequestBytes();
   }
 
   long treeBytes() {
@@ -149,16 +115,19 @@ public final class ZooKeeperMember {
   }
 
   /** Whether this member has seen no session, and no write. */
+  @InternalApi
   public boolean isUnused() {
     return !setup.feed().isUsed();
   }
 
   /** The actor that a port gives its connections to. */
+  @InternalApi
   public ActorRef<ZooKeeperServer.Command> server() {
     return server;
   }
 
   /** The thread of that actor, which a port may share. */
+  @InternalApi
   public NodeLoop loop() {
     return loop;
   }
@@ -170,6 +139,7 @@ public final class ZooKeeperMember {
   }
 
   /** How this member stands. It needs no leader. */
+  @InternalApi
   public CompletionStage<ServerReport> report(ServerReport.Detail detail, Duration limit) {
     return AskPattern.ask(
         server, replyTo -> new ZooKeeperServer.Report(detail, replyTo), limit, system.scheduler());
@@ -180,16 +150,19 @@ public final class ZooKeeperMember {
    *
    * @param offset how many children to pass over; the call's time grows with it
    */
+  @InternalApi
   public ZnodeView view(String path, int offset) {
     return ZnodeView.Shown.of(setup.feed().newest(), path, offset);
   }
 
   /** Sets the counts of packets and latencies to zero: the connections', or the server's own. */
+  @InternalApi
   public void resetTraffic(boolean ofConnections) {
     server.tell(new ZooKeeperServer.ResetTraffic(ofConnections));
   }
 
   /** The sessions of the whole group. Fails with an IOException if the group does not answer. */
+  @InternalApi
   public CompletionStage<List<SessionInfo>> sessions() {
     return ask(Call.Kind.READ, ZooKeeperMachine.SESSIONS_QUERY)
         .thenApply(bytes -> (List<?>) ZooKeeperKryo.CODEC.fromBytes(bytes))
@@ -197,8 +170,8 @@ public final class ZooKeeperMember {
   }
 
   /**
-   * Writes a {@link Backup} of one moment, which has all writes that were answered before this
-   * call. Writes go on meanwhile. The call blocks.
+   * Writes a backup of one moment, which has all writes that were answered before this call. Writes
+   * go on meanwhile. The call blocks.
    *
    * @return the number of znodes
    */
@@ -216,8 +189,7 @@ public final class ZooKeeperMember {
   }
 
   /**
-   * Adds the znodes of a {@link Backup} to the tree: all, or none if one exists already. The call
-   * blocks.
+   * Adds the znodes of a backup to the tree: all, or none if one exists already. The call blocks.
    *
    * @return the number of znodes that were made
    * @throws IOException with the reason for a refusal; the outcome is unknown only if it says so

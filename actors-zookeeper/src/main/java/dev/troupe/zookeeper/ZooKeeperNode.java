@@ -104,12 +104,7 @@ public final class ZooKeeperNode implements Extension {
     QuorumRoom room = new QuorumRoom(node, ROLE, () -> List.of(votes), QuorumRoom::minority);
     var member =
         ZooKeeperMember.start(
-            node.system(),
-            node.name(),
-            settings,
-            group,
-            () -> true,
-            () -> room.refusal().isPresent());
+            node.system(), node.name(), settings, group, () -> room.refusal().isPresent());
     room.report(DiskBudget.of(node.system()).forLogged(ROLE, member::treeBytes), votes);
     node.announce(ROLE);
     return new ZooKeeperNode(node, Optional.of(member));
@@ -238,7 +233,7 @@ public final class ZooKeeperNode implements Extension {
   }
 
   /**
-   * This voter's member, with its reports and backups.
+   * This voter's member, which makes and restores backups.
    *
    * @throws IllegalStateException on a node without a vote
    */
@@ -251,6 +246,7 @@ public final class ZooKeeperNode implements Extension {
    *
    * @throws IllegalStateException on a node without a vote
    */
+  @InternalApi
   public ZooKeeperAdmin admin() {
     return admin.orElseThrow(() -> lacks("member"));
   }

@@ -21,6 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One member's server (§4): it has the connections and their watches, answers reads from its
@@ -29,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <p>A connection begins through the log too. Its member then has all that the client has ever
  * seen, so a session never reads back in time (§4.4).
  */
+@InternalApi
 public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Command> {
 
   /** All that it accepts. */

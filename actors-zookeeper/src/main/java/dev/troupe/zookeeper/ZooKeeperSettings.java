@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The typed view of {@code troupe.zookeeper}; {@code reference.conf} explains each key. */
+@InternalApi
 public record ZooKeeperSettings(
     boolean linearizableReads,
     Duration minSessionTimeout,
@@ -45,45 +47,6 @@ public record ZooKeeperSettings(
   private static final long MIB = 1 << 20;
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration YEAR = Duration.ofDays(365);
-
-  /** Without SASL's users, and open to all networks. */
-  public ZooKeeperSettings(
-      boolean linearizableReads,
-      Duration minSessionTimeout,
-      Duration maxSessionTimeout,
-      int maxSessions,
-      int maxConnections,
-      long maxTreeBytes,
-      long maxWatchBytes,
-      int maxRequestBytes,
-      int maxReplyBytes,
-      long maxBufferBytes,
-      Duration stallTimeout,
-      Duration containerEmptyFor,
-      Duration containerUnusedFor,
-      boolean authRequired,
-      List<Id> users,
-      List<Id> superUsers) {
-    this(
-        linearizableReads,
-        minSessionTimeout,
-        maxSessionTimeout,
-        maxSessions,
-        maxConnections,
-        maxTreeBytes,
-        maxWatchBytes,
-        maxRequestBytes,
-        maxReplyBytes,
-        maxBufferBytes,
-        stallTimeout,
-        containerEmptyFor,
-        containerUnusedFor,
-        authRequired,
-        users,
-        superUsers,
-        SaslUsers.NONE,
-        AllowedNetworks.ALL);
-  }
 
   /**
    * Of an application's whole configuration.

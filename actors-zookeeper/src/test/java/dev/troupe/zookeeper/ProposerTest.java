@@ -33,7 +33,14 @@ class ProposerTest {
     ZooKeeperSettings settings = ZooKeeperSettings.of(ConfigFactory.load());
     ServerSetup setup =
         new ServerSetup(
-            "n1", settings, group, new Feed(), NodeClock.system(), new Random(1), () -> 1_000);
+            "n1",
+            settings,
+            group,
+            new Feed(),
+            NodeClock.system(),
+            new Random(1),
+            1_000,
+            () -> false);
     Connection connection = new Connection(1, null, null, 0, 0, null);
     connection.credentials = Credentials.of(List.of(), settings);
     connection.timeoutMillis = (int) SESSION.toMillis();

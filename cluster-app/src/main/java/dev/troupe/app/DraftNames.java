@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A copy writes a draft beside its target. The draft's name has a hash of the target's name. */
-@InternalApi
 public final class DraftNames {
   private DraftNames() {}
 

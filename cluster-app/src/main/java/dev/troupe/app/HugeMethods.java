@@ -2,14 +2,12 @@ package dev.troupe.app;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
  * SQLite and the guests are WebAssembly that has become bytecode, in methods that HotSpot would by
  * default leave to its interpreter. Nodes that run neither keep that default.
  */
-@InternalApi
 public final class HugeMethods {
   private static final String FLAG = "DontCompileHugeMethods";
 

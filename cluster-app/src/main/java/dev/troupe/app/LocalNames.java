@@ -11,10 +11,8 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Keeps a copy of a local folder from storing its files under garbled names. */
-@InternalApi
 public final class LocalNames {
   private LocalNames() {}
 

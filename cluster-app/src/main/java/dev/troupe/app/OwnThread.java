@@ -1,12 +1,10 @@
 package dev.troupe.app;
 
 import dev.troupe.net.Daemons;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs blocking work in the background. On two processors, Java 25's common pool has one thread.
  */
-@InternalApi
 public final class OwnThread {
 
   private OwnThread() {}

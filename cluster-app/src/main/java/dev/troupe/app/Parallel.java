@@ -11,10 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Works on several files at once. Both the threads and the bytes under way are bounded. */
-@InternalApi
 public record Parallel(int threads) {
   /** A large file has about so many MiB under way, which is the window of a writer of GFS. */
   private static final int WINDOW = 12;

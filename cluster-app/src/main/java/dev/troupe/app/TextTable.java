@@ -4,10 +4,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Rows in columns, for a terminal. */
-@InternalApi
 public final class TextTable {
   private static final Pattern HIDDEN =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u2028-\\u202e\\u2066-\\u2069]");
@@ -41,7 +39,6 @@ public final class TextTable {
   }
 
   /** Spells out lone surrogates, as JSON does. A name has them for bytes that are not UTF-8. */
-  @InternalApi
   public static String encodable(String text) {
     return LONE_SURROGATE
         .matcher(text)

@@ -64,11 +64,7 @@ class ProtocolsOnPekkoTest {
     assertThat(protocolOnLane).isEmpty();
     assertThat(bulkOnLane)
         .containsKeys(GfsMessage.Push.class.getName(), PetalMessage.Order.class.getName());
-    // A job that is accepted before any worker has reported has the format of the last release.
-    assertThat(bulkOnLane.keySet())
-        .containsAnyOf(
-            MapReduceMessage.OutputBatch.class.getName(),
-            MapReduceMessage.OutputPiece.class.getName());
+    assertThat(bulkOnLane).containsKey(MapReduceMessage.OutputBatch.class.getName());
     assertThat(onRemoting).isPositive();
   }
 
@@ -89,7 +85,6 @@ class ProtocolsOnPekkoTest {
     return message instanceof GfsMessage.Push
         || message instanceof GfsMessage.BytesToVerify
         || (message instanceof GfsMessage.Bytes read && read.bytes().length > 0)
-        || message instanceof MapReduceMessage.OutputPiece
         || (message instanceof MapReduceMessage.OutputBatch batch && batch.bytes().length > 0)
         || (message instanceof PetalMessage.Request request
             && request.access() instanceof PetalMessage.Write write

@@ -117,7 +117,8 @@ class TestTagsTest {
             "\\.awaitAssert\\(|while \\([^{;]*\\) \\{[^{}]*(Thread\\.sleep|SECONDS\\.sleep|parkNanos)\\(");
     // A task's JVM has no test libraries, and the manual's examples are copied by users.
     Pattern exempt =
-        Pattern.compile("/example/|/(HeldJob|HeldCount|UserJobs|BackgroundChainFaultsTest)\\.java");
+        Pattern.compile(
+            "/example/|/(HeldJob|HeldCount|HeldSales|UserJobs|BackgroundChainFaultsTest)\\.java");
     assertThat(sources)
         .filteredOn(it -> loop.matcher(it.code()).find() && !exempt.matcher(it.path()).find())
         .extracting(TestSource::path)

@@ -73,6 +73,17 @@ class PipelineExamplesTest {
             new Nth("a", 100, 1), new Nth("a", 3_700, 2), new Nth("b", 5, 1));
   }
 
+  private static Table<Nth> counted(Table<Visit> visits) {
+    return visits
+        .groupBy(Visit::user)
+        .running(ascending(Visit::time), count(), (v, seen) -> new Nth(v.user(), v.time(), seen));
+  }
+
+  @Test
+  void aRunningCountNumbersThemToo() {
+    assertThat(run(PipelineExamplesTest::counted)).isEqualTo(run(PipelineExamplesTest::numbered));
+  }
+
   static final class Habits extends Query {
     @Override
     public Output define(Inputs in) {

@@ -105,7 +105,9 @@ class BackgroundChainFaultsTest {
       assertThat(notes("out")).containsExactly("a+++");
       assertThat(notes("mapped")).containsExactly("a", "a+", "a++");
       JsonNode listed = troupe.run("mr", "list", "--json").ok().json().path("jobs");
-      assertThat(listed.findValuesAsText("job")).containsExactly(retry.json().path("job").asText());
+      assertThat(listed)
+          .map(job -> job.path("job").asText())
+          .containsExactly(retry.json().path("job").asText());
       assertThat(troupe.run("mr", "logs", retry.json().path("job").asText()).ok().out())
           .contains("==> driver, attempt 2", "driving");
       Await.eventually(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.frangipani.FileTrees;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.company.QuickStart;
@@ -302,8 +301,7 @@ class FrangipaniSoak {
   }
 
   private static URI uri(int node) {
-    return URI.create(
-        "frangipani://127.0.0.1:" + trio.place(node).ports().get(NodePort.DATA) + "/");
+    return URI.create("frangipani://127.0.0.1:" + trio.place(node).port("data") + "/");
   }
 
   private static FileSystem mount(int node) throws IOException {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ops.NodeLauncher;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.company.QuickStart;
 import dev.troupe.company.TestCluster;
@@ -98,9 +97,7 @@ public final class Trio implements AutoCloseable {
 
   /** With {@link #links} between the nodes that can be cut. */
   Trio linked() {
-    links =
-        new Links(
-            List.of(this::clusterPort, this::lanePort, i -> place(i).ports().get(NodePort.DATA)));
+    links = new Links(List.of(this::clusterPort, this::lanePort, i -> place(i).port("data")));
     return this;
   }
 

@@ -145,12 +145,12 @@ class UpgradeSoak {
     pauses.forEach((step, millis) -> text.append("%6s ms  %s\n".formatted(millis, step)));
     SoakReport.write(report, text + load.report());
     load.assertNothingLost();
-    useWhatIsNew();
+    useOtherSystems();
     assertThat(pauses)
         .allSatisfy((step, millis) -> assertThat(millis).as(step).isLessThan(PAUSE_LIMIT_MILLIS));
   }
 
-  private void useWhatIsNew() throws Exception {
+  private void useOtherSystems() throws Exception {
     for (int node : Trio.ALL) {
       try (Resp client = new Resp(trio.redisPort(node), Client.REPLY_LIMIT)) {
         assertThat(client.ask("BITCOUNT", "no-such-key")).isEqualTo(0L);

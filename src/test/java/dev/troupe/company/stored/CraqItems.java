@@ -2,7 +2,6 @@ package dev.troupe.company.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.MemcachedClient;
 import java.io.IOException;
 import java.util.Optional;
@@ -49,7 +48,7 @@ final class CraqItems implements Subject {
 
   private static MemcachedClient connect(Node node) throws IOException {
     Optional<String> secret = node.secret();
-    MemcachedClient craq = new MemcachedClient(node.port(NodePort.MEMCACHED));
+    MemcachedClient craq = new MemcachedClient(node.port("memcached"));
     if (secret.isPresent()) {
       assertThat(craq.set("login", EARLY + " " + secret.get())).isEqualTo("STORED");
     }

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.Cli;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.tx.Resource;
@@ -83,7 +82,7 @@ final class Decisions implements Subject {
     private final TxApplication application;
 
     Shop(Node node) {
-      List<String> voters = List.of("127.0.0.1:" + node.port(NodePort.DATA));
+      List<String> voters = List.of("127.0.0.1:" + node.port("data"));
       application = TxApplication.connect(system, LaneSettings.client("shop"), voters);
     }
 

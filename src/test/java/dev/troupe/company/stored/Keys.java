@@ -2,7 +2,6 @@ package dev.troupe.company.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.Cli;
 import dev.troupe.company.faults.Resp;
 import java.util.Optional;
@@ -61,7 +60,7 @@ final class Keys implements Subject {
 
   static Resp connect(Node node) throws Exception {
     Optional<String> secret = node.secret();
-    Resp store = new Resp(node.port(NodePort.REDIS), Cli.LIMIT);
+    Resp store = new Resp(node.port("redis"), Cli.LIMIT);
     if (secret.isPresent()) {
       store.ask("AUTH", EARLY, secret.get());
     }

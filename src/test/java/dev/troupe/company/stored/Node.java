@@ -1,7 +1,6 @@
 package dev.troupe.company.stored;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.Cli;
 import dev.troupe.company.TestCluster;
 import java.io.IOException;
@@ -41,7 +40,7 @@ record Node(int format, Path top, TestCluster cluster, Optional<Release> release
     return TestCluster.json(run(all).expect(0));
   }
 
-  private Cli.Outcome run(Object... words) {
+  Cli.Outcome run(Object... words) {
     return release.isPresent()
         ? release.get().execute(forThis(words))
         : cluster.execute(texts(words));
@@ -62,8 +61,8 @@ record Node(int format, Path top, TestCluster cluster, Optional<Release> release
     return Stream.of(words).map(Object::toString).toArray(String[]::new);
   }
 
-  int port(NodePort port) {
-    return cluster.place(1).ports().get(port);
+  int port(String port) {
+    return cluster.place(1).port(port);
   }
 
   /** Returns a file for what the clients must remember, which is in the archive too. */

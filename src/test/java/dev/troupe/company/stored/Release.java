@@ -1,6 +1,9 @@
 package dev.troupe.company.stored;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.company.Cli;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -8,6 +11,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The command line of a release, from its built checkout. */
@@ -22,8 +27,31 @@ final class Release {
   }
 
   /** Returns the jar whose manifest names all the others. */
-  Path jar() {
+  private Path jar() {
     return checkout.resolve("cluster-app/target/cluster-app.jar");
+  }
+
+  /** Returns the release's jars, and those of Cluster Sharding, which an application adds. */
+  String classPath() {
+    Stream<String> sharding =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> entry.contains("pekko-cluster-sharding"));
+    return Stream.concat(Stream.of(jar().toString()), sharding)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Compiles a class of these tests, with those that it uses, against the release into a jar. */
+  void compile(Class<?> program, Path jar) {
+    String classes = jar.resolveSibling("classes").toString();
+    String source = "java/" + program.getName().replace('.', '/') + ".java";
+    String path = "--class-path=" + classPath();
+    tool("javac", "-proc:none", "--release=17", path, "--source-path=java", "-d", classes, source);
+    tool("jar", "--create", "--no-manifest", "--file=" + jar, "-C", classes, ".");
+  }
+
+  private static void tool(String name, String... arguments) {
+    ToolProvider tool = ToolProvider.findFirst(name).orElseThrow();
+    assertThat(tool.run(System.out, System.err, arguments)).as(name).isZero();
   }
 
   Cli.Running start(List<String> arguments) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class StoredDataMaker {
   private static final int FORMAT_WITH_BACKUPS_AND_GROUPS = 2;
 
-  /** With these, a few values fill several chunks and cause snapshots, and jobs must queue. */
+  /** With these, a few values fill several chunks and cause snapshots. */
   static final String SETTINGS =
       """
       troupe.raft.snapshot { log-bytes = 16 KiB, keep-bytes = 1 KiB }
@@ -22,7 +22,6 @@ public final class StoredDataMaker {
       """
       troupe.gfs.chunk-size = 64 KiB
       troupe.gfs.master.snapshot-events = 20
-      troupe.mapreduce.slots = 1
       """;
 
   private StoredDataMaker() {}
@@ -32,8 +31,10 @@ public final class StoredDataMaker {
     int format = Integer.parseInt(arguments[0]);
     Path top = Path.of(arguments[2]);
     Path data = Files.createDirectories(top.resolve("data"));
+    String slots = "troupe.mapreduce.slots = " + Jobs.slots(format) + "\n";
     Files.writeString(
-        data.resolve("troupe.conf"), SETTINGS + (format == 1 ? "" : SETTINGS_OF_FILES_AND_JOBS));
+        data.resolve("troupe.conf"),
+        SETTINGS + (format == 1 ? "" : SETTINGS_OF_FILES_AND_JOBS + slots));
     try (TestCluster cluster = new TestCluster(data, 1)) {
       Node node = new Node(format, top, cluster, Optional.of(new Release(Path.of(arguments[1]))));
       List<Subject> subjects = Subject.of(format);
@@ -51,6 +52,9 @@ public final class StoredDataMaker {
         subject.leaveUnfinished(node);
       }
       cluster.kill(1);
+      if (format >= Application.FIRST_FORMAT) {
+        Application.write(node);
+      }
     }
     System.exit(0); // The release's clients may have left threads.
   }

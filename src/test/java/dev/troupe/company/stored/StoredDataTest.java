@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("promises")
 @Tag("processes")
 class StoredDataTest {
-  private static final int LAST_RELEASED_FORMAT = 5;
+  private static final int LAST_RELEASED_FORMAT = 6;
   private static final String TODAY = "today";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -35,6 +35,10 @@ class StoredDataTest {
   /** The first release had no backups. */
   static IntStream formatsWithBackups() {
     return formats().skip(1);
+  }
+
+  static IntStream formatsWithApplications() {
+    return formats().filter(format -> format >= Application.FIRST_FORMAT);
   }
 
   @ParameterizedTest(name = "format {0}")
@@ -76,12 +80,23 @@ class StoredDataTest {
     }
   }
 
+  @ParameterizedTest(name = "format {0}")
+  @MethodSource("formatsWithApplications")
+  void aKilledApplicationsFolderOpensWholeTakesWritesAndOpensAgain(int format) throws Exception {
+    unpack(format);
+    Application.check(top);
+  }
+
   private Node unpack(int format, TestCluster cluster) {
+    unpack(format);
+    return new Node(format, top, cluster, Optional.empty());
+  }
+
+  private void unpack(int format) {
     Path archive = Path.of("stored", "format-" + format + ".tar.gz");
     assertThat(archive).as("made by scripts/make-stored-data").isRegularFile();
     ProcessBuilder tar = new ProcessBuilder("tar", "-xzf", "" + archive, "-C", "" + top);
     Cli.start(tar).await().expect(0);
-    return new Node(format, top, cluster, Optional.empty());
   }
 
   static void check(Node node, List<Subject> subjects, String... rounds) throws Exception {

@@ -18,12 +18,16 @@ interface Subject {
   static List<Subject> of(int format) {
     return Stream.of(
             new Users(),
+            new ReusedNames(),
             new Keys(),
             new StoreCollections(),
+            new ConsumerGroups(),
             new GfsFiles(),
+            new Quotas(),
             new S3Objects(),
             new Jobs(),
             new DeltaTables(),
+            new RewrittenTables(),
             new FrangipaniFiles(),
             new Znodes(),
             new CraqItems(),

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("promises")
 @Tag("processes")
 class UpgradeBackSoak {
-  private static final int FORMAT = 5;
+  private static final int FORMAT = 6;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path top;

@@ -3,7 +3,6 @@ package dev.troupe.company.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.Cli;
 import dev.troupe.company.faults.Resp;
 import java.io.IOException;
@@ -29,7 +28,7 @@ final class Users implements Subject {
     node.troupe("users", "remove", round + "-removed");
   }
 
-  private static void add(Node node, String name, String rights) throws IOException {
+  static void add(Node node, String name, String rights) throws IOException {
     Files.writeString(node.note(name + ".user"), node.troupe("users", "add", name, rights));
   }
 
@@ -47,8 +46,12 @@ final class Users implements Subject {
   }
 
   private static Object as(Node node, String name, String command) throws Exception {
-    try (Resp store = new Resp(node.port(NodePort.REDIS), Cli.LIMIT)) {
-      store.ask("AUTH", name, secret(node, name));
+    return as(node, name, secret(node, name), command);
+  }
+
+  static Object as(Node node, String name, String secret, String command) throws Exception {
+    try (Resp store = new Resp(node.port("redis"), Cli.LIMIT)) {
+      store.ask("AUTH", name, secret);
       return store.ask(command, "no-such-key");
     }
   }

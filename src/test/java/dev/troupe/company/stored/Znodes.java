@@ -3,7 +3,6 @@ package dev.troupe.company.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +70,7 @@ final class Znodes implements Subject {
   }
 
   private static ZooKeeper connect(Node node) throws IOException {
-    String server = "127.0.0.1:" + node.port(NodePort.ZOOKEEPER);
+    String server = "127.0.0.1:" + node.port("zookeeper");
     ZooKeeper zk = new ZooKeeper(server, SESSION_MILLIS, event -> {});
     node.secret().ifPresent(it -> zk.addAuthInfo("digest", (EARLY + ":" + it).getBytes(UTF_8)));
     return zk;

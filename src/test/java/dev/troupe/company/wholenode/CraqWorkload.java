@@ -2,7 +2,6 @@ package dev.troupe.company.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +15,7 @@ record CraqWorkload(Nodes nodes) implements Filler {
 
   private String ask(String request) throws IOException {
     return Lines.ask(
-        nodes.anyPort(NodePort.MEMCACHED), request + "\r\n", line -> !line.startsWith("VALUE "));
+        nodes.anyPort("memcached"), request + "\r\n", line -> !line.startsWith("VALUE "));
   }
 
   private void set(String key, String value) throws IOException {

@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -33,7 +32,7 @@ final class FrangipaniWorkload implements Filler {
 
   private FileSystem mount(int node) throws IOException {
     return FileSystems.newFileSystem(
-        URI.create("frangipani://" + nodes.addresses(NodePort.DATA).get(node) + "/"), Map.of());
+        URI.create("frangipani://" + nodes.addresses("data").get(node) + "/"), Map.of());
   }
 
   private synchronized Path path(String name) throws IOException {

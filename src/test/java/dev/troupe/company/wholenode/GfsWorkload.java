@@ -2,7 +2,6 @@ package dev.troupe.company.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.faults.Trio;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
@@ -47,7 +46,7 @@ final class GfsWorkload implements Filler {
 
   private Address chunkServer(int node) {
     return new Address(
-        "n" + (node + 1), "127.0.0.1", nodes.port(node, NodePort.DATA), GfsActors.CHUNK_SERVER);
+        "n" + (node + 1), "127.0.0.1", nodes.port(node, "data"), GfsActors.CHUNK_SERVER);
   }
 
   static <T> T await(CompletionStage<T> stage) throws Exception {

@@ -2,7 +2,6 @@ package dev.troupe.company.wholenode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.Cli;
 import dev.troupe.company.faults.Commands;
 import dev.troupe.company.faults.SmallDisks;
@@ -98,16 +97,16 @@ final class Nodes implements AutoCloseable {
     return true;
   }
 
-  int port(int node, NodePort port) {
-    return trio.place(node).ports().get(port);
+  int port(int node, String port) {
+    return trio.place(node).port(port);
   }
 
-  List<String> addresses(NodePort port) {
+  List<String> addresses(String port) {
     return Trio.ALL.stream().map(node -> "127.0.0.1:" + port(node, port)).toList();
   }
 
   /** That of each node in turn. */
-  int anyPort(NodePort port) {
+  int anyPort(String port) {
     return port(turn.getAndIncrement() % Trio.NODES, port);
   }
 

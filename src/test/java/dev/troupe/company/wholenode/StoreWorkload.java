@@ -2,7 +2,6 @@ package dev.troupe.company.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.faults.Resp;
 import dev.troupe.company.faults.Trio;
 import java.io.IOException;
@@ -19,7 +18,7 @@ record StoreWorkload(Nodes nodes) implements Filler {
   }
 
   private Resp connect() throws IOException {
-    return new Resp(nodes.anyPort(NodePort.REDIS), Trio.LIMIT);
+    return new Resp(nodes.anyPort("redis"), Trio.LIMIT);
   }
 
   @Override

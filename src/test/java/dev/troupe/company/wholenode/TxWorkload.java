@@ -2,7 +2,6 @@ package dev.troupe.company.wholenode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.company.faults.Trio;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.testing.Await;
@@ -26,8 +25,7 @@ final class TxWorkload implements Workload {
   private final XaDatabase ledger;
 
   TxWorkload(Nodes nodes) throws SQLException {
-    shop =
-        TxApplication.connect(system, LaneSettings.client("shop"), nodes.addresses(NodePort.DATA));
+    shop = TxApplication.connect(system, LaneSettings.client("shop"), nodes.addresses("data"));
     orders = database("orders");
     ledger = database("ledger");
   }

@@ -5,7 +5,6 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodePort;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -27,8 +26,7 @@ final class ZooKeeperWorkload implements Filler {
 
   private synchronized ZooKeeper client() throws IOException {
     if (client == null || !client.getState().isAlive()) {
-      client =
-          new ZooKeeper(String.join(",", nodes.addresses(NodePort.ZOOKEEPER)), 40_000, event -> {});
+      client = new ZooKeeper(String.join(",", nodes.addresses("zookeeper")), 40_000, event -> {});
     }
     return client;
   }

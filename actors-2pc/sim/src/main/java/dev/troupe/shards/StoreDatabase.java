@@ -10,6 +10,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.ShardMessage.OfTransfer;
 import dev.troupe.shards.ShardMessage.ReadRows;
 import dev.troupe.shards.StoreWorld.Ask;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The load as commands of the store, while an operator moves the shards that it uses. */
+@InternalApi
 public final class StoreDatabase implements Database {
   private static final int USED_SHARDS = 4;
   private static final Map<String, String> KEYS =
@@ -61,7 +63,6 @@ public final class StoreDatabase implements Database {
   }
 
   /** If it {@code spreads}, the store has further nodes, and its groups move among all. */
-  @InternalApi
   public StoreDatabase(long seed, String replay, boolean spreads) {
     world = new StoreWorld(seed, replay, spreads ? SpreadOperator.FURTHER_NODES : List.of(), "");
     spreading = spreads ? Optional.of(new SpreadOperator(world)) : Optional.empty();
@@ -201,7 +202,7 @@ public final class StoreDatabase implements Database {
                         KEYS.get(step.key()),
                         step instanceof Append append ? append.element() + " " : ""));
     return StoreWorld.script(
-        KvCommand.SAME_SLOT,
+        Revision.REACHES_SLOTS.flag(),
         STEPS,
         steps.size(),
         Stream.concat(declared, arguments).toArray(String[]::new));

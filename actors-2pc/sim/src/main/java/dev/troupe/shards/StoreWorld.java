@@ -166,7 +166,7 @@ final class StoreWorld extends World {
         founders.containsKey(name)
             ? new GroupSpec(group, name, founders, watched)
             : GroupSpec.joining(group, name, Map.of(name, name), watched);
-    // n3 stands for a node of an earlier release.
+    // n3 saves no rounds, so both kinds of member are played.
     boolean savesRounds = !group.equals(Shards.CONTROLLER) && !name.equals("n3");
     return SimulatedMember.startMovable(
         system,

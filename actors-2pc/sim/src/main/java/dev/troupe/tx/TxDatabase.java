@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The load as {@link Transactions}. The bits of the seed choose the settings. */
+@InternalApi
 public final class TxDatabase implements Database {
   private static final List<String> ENTITIES = List.of("a2", "a3", "l3");
 

@@ -41,7 +41,7 @@ class LargeTransactionsTest extends StoreScene {
 
   private CompletableFuture<byte[]> exec(Stream<String> lines) {
     return send(
-        KvCommand.ofRevision6(Said.multi(lines.map(Said::command).toArray(byte[][]::new)), 0));
+        KvCommand.asAttempt(Said.multi(lines.map(Said::command).toArray(byte[][]::new)), 0));
   }
 
   private String ask(String line) {
@@ -87,7 +87,7 @@ class LargeTransactionsTest extends StoreScene {
     String script =
         "local t, s = {}, ('x'):rep(1000):rep(1000) for i = 1, 68 do t[i] = s end t[69] = redis.call('incr', KEYS[1]) return t";
     byte[] reply =
-        world.await(send(KvCommand.ofRevision6(Said.command(0, "eval", script, "1", A), 0)));
+        world.await(send(KvCommand.asAttempt(Said.command(0, "eval", script, "1", A), 0)));
     List<byte[]> items = ReplyWalk.elements(reply);
     assertThat(
             items.stream()

@@ -10,6 +10,7 @@ import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.Words;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,9 +38,11 @@ record Said(List<String> words, int database) implements Words {
               .encode(new Said(List.of(words), database), LIMITS);
       KvCommand.addFlag(
           command,
-          KvCommand.REVISED
+          Revision.HIDES_DUE_KEYS.flag()
               | (KvCommand.op(command) == KvOp.EVAL
-                  ? KvCommand.TYPES | KvCommand.STRICT | KvCommand.SAME_SLOT
+                  ? Revision.COLLECTIONS.flag()
+                      | Revision.STRICT_ERRORS.flag()
+                      | Revision.REACHES_SLOTS.flag()
                   : 0));
       return KeyPositions.scope(database, command);
     } catch (CommandException e) {
@@ -48,7 +51,8 @@ record Said(List<String> words, int database) implements Words {
   }
 
   static byte[] multi(byte[]... commands) {
-    return KvCommand.encode(KvOp.EXEC, KvCommand.REVISED | KvCommand.REVISION_6, 0, 0, commands);
+    return KvCommand.encode(
+        KvOp.EXEC, Revision.HIDES_DUE_KEYS.flag() | Revision.ATTEMPTS.flag(), 0, 0, commands);
   }
 
   /** The strings and scores in a reply, or else its one line. */
@@ -93,15 +97,5 @@ record Said(List<String> words, int database) implements Words {
   @Override
   public long random() {
     return words.hashCode();
-  }
-
-  @Override
-  public boolean hasTypes() {
-    return true;
-  }
-
-  @Override
-  public boolean hasRevision6() {
-    return true;
   }
 }

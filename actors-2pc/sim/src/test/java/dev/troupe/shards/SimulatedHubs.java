@@ -43,7 +43,7 @@ final class SimulatedHubs {
           }
         };
     return hubs.computeIfAbsent(
-        life(node), any -> new Hub(store, new NodeLoop(world.sim.node(node)), () -> true));
+        life(node), any -> new Hub(store, new NodeLoop(world.sim.node(node))));
   }
 
   /** Has no result if the node crashes. */

@@ -1,6 +1,5 @@
 package dev.troupe.shards;
 
-import static dev.troupe.raft.kv.KvCommand.SAME_SLOT;
 import static dev.troupe.shards.StoreWorld.command;
 import static dev.troupe.shards.StoreWorld.script;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.ShardMessage.Commit;
 import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.StoreWorld.Ask;
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Scripts that use other keys with the hash tags of KEYS. FIRST is in kv, and LAST in kv2. */
 @Tag("slow")
 class UndeclaredKeysTest extends StoreScene {
+  private static final int SAME_SLOT = Revision.REACHES_SLOTS.flag();
   private static final String COUNT_ALL =
       "local sum = 0 for _, key in ipairs(KEYS) do sum = sum + redis.call('incr', key .. ':n') end return sum";
 

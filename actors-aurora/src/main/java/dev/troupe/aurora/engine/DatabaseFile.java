@@ -1,10 +1,8 @@
 package dev.troupe.aurora.engine;
 
 import dev.troupe.aurora.scratch.Scratch;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A file that SQLite sees. Its methods may block, and fail with a RuntimeException. */
-@InternalApi
 public interface DatabaseFile {
   /** In bytes. */
   long size();

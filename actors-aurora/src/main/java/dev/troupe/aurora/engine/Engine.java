@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * fetched, and fail only with {@link SqlException}. An instance that has trapped is dropped with
  * its transaction, and the next call starts a new one.
  */
-@InternalApi
 public final class Engine {
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 

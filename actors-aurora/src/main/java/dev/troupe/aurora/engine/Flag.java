@@ -1,12 +1,10 @@
 package dev.troupe.aurora.engine;
 
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The pragmas that each session has for itself. Their bits travel between nodes, so append only.
  */
-@InternalApi
 public enum Flag {
   FOREIGN_KEYS,
   DEFER_FOREIGN_KEYS,

@@ -3,14 +3,12 @@ package dev.troupe.aurora.engine;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What one engine may take.
  *
  * @param memoryKey the setting of {@code memoryBytes}, for errors
  */
-@InternalApi
 public record Limits(String memoryKey, long memoryBytes, long resultBytes) {
   /** What an engine takes from its start, rounded up. */
   public static final long LEAST_MEMORY = 32 << 20;

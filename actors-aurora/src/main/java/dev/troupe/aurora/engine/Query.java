@@ -1,7 +1,6 @@
 package dev.troupe.aurora.engine;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One statement, to be run once for each list of arguments.
@@ -9,7 +8,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param names of the arguments; empty if they go by position
  * @param changesRows whether it is an INSERT, UPDATE or DELETE, which set {@code changes()}
  */
-@InternalApi
 public record Query(
     String sql, List<String> names, List<List<Object>> arguments, boolean changesRows) {
 

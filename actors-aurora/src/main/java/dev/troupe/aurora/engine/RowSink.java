@@ -2,10 +2,8 @@ package dev.troupe.aurora.engine;
 
 import dev.troupe.aurora.SqlColumn;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes the rows of a result that is larger than one answer, while its query runs. */
-@InternalApi
 public interface RowSink {
   /** The size of each batch but the first, which may be as large as a whole result. */
   int BATCH_BYTES = 1 << 20;

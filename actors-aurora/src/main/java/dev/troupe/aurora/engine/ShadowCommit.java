@@ -15,14 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Cuts a large transaction into mini-transactions by shadow paging. It writes each block to the
  * page that the block does not use, and then one mini-transaction switches them all. So the log may
  * end anywhere, and a reader sees all or nothing. It never waits.
  */
-@InternalApi
 public final class ShadowCommit {
   /** An erased page costs a fortieth of a written one. */
   private static final int ERASED_PER_WRITTEN = 16;
@@ -39,7 +37,6 @@ public final class ShadowCommit {
   }
 
   /** The blocks that a transaction has written, and the file's size after it. */
-  @InternalApi
   public record Writes(BitSet blocks, IntFunction<byte[]> content, long size) {}
 
   private final Writes writes;

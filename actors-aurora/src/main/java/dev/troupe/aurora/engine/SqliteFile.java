@@ -19,13 +19,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A file to import, as it would be after a checkpoint of its write-ahead log and a switch to a
  * rollback journal. The offsets are those of SQLite's "Database File Format". Nothing is written.
  */
-@InternalApi
 public final class SqliteFile implements DatabaseFile, Closeable {
   private static final byte[] MAGIC = "SQLite format 3\0".getBytes(US_ASCII);
   private static final int HEADER_BYTES = 100;

@@ -6,7 +6,6 @@ import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Page 0 of the volume, which says where the file lies. The other pages form two areas. An import
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param spareMapped the same in the spare area
  * @param stale how many bits the map of stale pages has
  */
-@InternalApi
 public record Superblock(
     long imports,
     long size,

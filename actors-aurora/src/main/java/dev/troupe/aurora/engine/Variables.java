@@ -1,13 +1,10 @@
 package dev.troupe.aurora.engine;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * What SQLite keeps for each connection. Sessions share connections, so each call brings its own.
  *
  * @param flags a bit for each {@link Flag} that is on
  */
-@InternalApi
 public record Variables(int flags, long lastInsertRowid, long changes, long totalChanges) {
   /** Those of a new session. It checks foreign keys, as libSQL and PostgreSQL do. */
   public static final Variables INITIAL = new Variables(Flag.FOREIGN_KEYS.bit(), 0, 0, 0);

@@ -18,13 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The database's file at one snapshot of the volume, with what a transaction has written to it. The
  * file is cut into blocks of the volume's page size, whatever size SQLite's own pages have.
  */
-@InternalApi
 public final class VolumeFile implements DatabaseFile {
   private static final int CHANGE_COUNTER = 24;
   private static final int SCHEMA_COOKIE = 40;

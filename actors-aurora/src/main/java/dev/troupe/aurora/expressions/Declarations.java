@@ -5,17 +5,15 @@ import dev.troupe.aurora.types.TimeCollation;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The facts about a statement that only PostgreSQL's port knows. They reach the engine as a comment
- * before the statement, which an older node ignores.
+ * before the statement.
  *
  * @param storedZone the collation for a time with a zone and a stored one without
  * @param zone the one that the client has named; empty for UTC
  * @param parameters their declared types; {@code NUMBER} stands for a numeric
  */
-@InternalApi
 public record Declarations(TimeCollation storedZone, String zone, List<SqlType> parameters) {
   /** Ends the name of a time's type in a CAST, which SQLite then takes for one to text. */
   public static final String AS_TEXT = "_TEXT";

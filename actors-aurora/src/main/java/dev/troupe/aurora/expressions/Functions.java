@@ -6,10 +6,8 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The SQL functions that rewritten statements call. Each fails with a {@link SqlException}. */
-@InternalApi
 public final class Functions {
   /** The function that passes its three arguments to {@link #apply}. */
   public static final String SCALAR = "troupe_typed";
@@ -29,7 +27,6 @@ public final class Functions {
   private Functions() {}
 
   /** The exact sum of a group or a window. */
-  @InternalApi
   public static final class Total {
     private BigDecimal sum = BigDecimal.ZERO;
     private long count;

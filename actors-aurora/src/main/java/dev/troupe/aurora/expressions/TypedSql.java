@@ -7,10 +7,8 @@ import dev.troupe.aurora.types.SqlType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Checks and rewrites the statements of PostgreSQL's port, for one version of the schema. */
-@InternalApi
 public final class TypedSql {
   /** The words by which the port knows a refusal. */
   public static final String REFUSED = " may not give PostgreSQL's answer in SQLite; write ";
@@ -28,7 +26,6 @@ public final class TypedSql {
    * @param before a statement that takes effect together with it; mostly empty
    * @param columns those of the client's text if it has been changed; else empty
    */
-  @InternalApi
   public record Checked(String before, String sql, List<SqlColumn> columns) {}
 
   /** Reads the schema as statements need it. */

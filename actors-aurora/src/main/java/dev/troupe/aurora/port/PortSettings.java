@@ -5,10 +5,8 @@ import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.port.PortAccess;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.aurora.clients}; {@code aurora-ports.conf} explains each key. */
-@InternalApi
 public record PortSettings(
     PortAccess access,
     Optional<String> password,

@@ -79,7 +79,7 @@ enum ColumnType {
     };
   }
 
-  /** Earlier releases stored this for a driver that names no types. */
+  /** A stored row may have a truth value as the text that a driver without types has sent. */
   private static boolean isTruthAsText(Object value) {
     return value instanceof String text && text.matches("t|f|true|false");
   }

@@ -3,13 +3,11 @@ package dev.troupe.aurora.scratch;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The room for one owner's temporary files. They begin on the heap, and return to it when the disk
  * is full, so that a DELETE can still make room. For one thread at a time.
  */
-@InternalApi
 public final class Scratch {
   private static final long BEFORE_DISK = 4 << 20;
 

@@ -8,10 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Holds a node's temporary files to its disk budget. Any thread may call. */
-@InternalApi
 public final class ScratchDisk {
   /** The name of its account and of its folder. */
   public static final String NAME = "aurora-scratch";

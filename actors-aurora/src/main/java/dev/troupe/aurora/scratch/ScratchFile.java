@@ -8,14 +8,12 @@ import java.nio.channels.FileChannel;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
  * A sparse temporary file, each block of which lies on the heap or on the disk. Its methods block,
  * and fail with {@link SqlException}. For one thread at a time.
  */
-@InternalApi
 public final class ScratchFile {
   private static final int BLOCK_BYTES = 4096;
   private static final int RESERVED_AT_ONCE = 1 << 20;

@@ -24,7 +24,7 @@ record Call(
   enum Op {
     READ(false),
     WRITE(true),
-    /** With any argument it returns a signature as its results, except on an older node. */
+    /** With any argument it returns a signature as its results. */
     DESCRIBE(false),
     COMMIT(true),
     ROLLBACK(false),

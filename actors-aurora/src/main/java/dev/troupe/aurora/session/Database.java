@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the sessions of one node share. */
@@ -20,9 +19,6 @@ final class Database {
   final NodeClock clock;
   final Pool readers;
   final Spools spools;
-
-  /** The nodes that could not read the database after a large transaction. */
-  final Supplier<List<String>> olderNodes;
 
   /** Has one engine, and to hold it is to have the turn to write. */
   final Pool writer;
@@ -37,14 +33,7 @@ final class Database {
   final LongAdder errors = new LongAdder();
   final LongAdder commits = new LongAdder();
 
-  Database(
-      Volume volume,
-      SqlSettings settings,
-      NodeClock clock,
-      ScratchDisk disk,
-      Spools spools,
-      Supplier<List<String>> olderNodes) {
-    this.olderNodes = olderNodes;
+  Database(Volume volume, SqlSettings settings, NodeClock clock, ScratchDisk disk, Spools spools) {
     this.spools = spools;
     this.volume = volume;
     this.settings = settings;

@@ -1,13 +1,10 @@
 package dev.troupe.aurora.session;
 
-import dev.troupe.aurora.SqlException;
-import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.engine.Engine;
 import dev.troupe.aurora.engine.Query;
 import dev.troupe.aurora.session.Outcome.Answer;
 import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.volume.Volume;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -71,14 +68,7 @@ final class HeldResources {
 
   /** Appends what its writing transaction has changed to the log. */
   Volume.Commit commit() {
-    List<String> older = writer.file().isLarge() ? database.olderNodes.get() : List.of();
-    if (!older.isEmpty()) {
-      throw new SqlException(
-          Reason.TOO_LARGE,
-          "upgrade "
-              + String.join(", ", older)
-              + " before a transaction changes more than troupe.aurora.volume.max-transaction-bytes");
-    }
+
     return database.groupCommit.commit(
         database.writer.waiters(), () -> writer.commit(database.volume, transaction));
   }

@@ -6,7 +6,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -15,7 +14,6 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
  * The threads of the sessions: one for each engine, and one that no statement can occupy. On the
  * JVM's usual stack, an expression of 400 levels would fail or not by what the JIT has compiled.
  */
-@InternalApi
 public final class SessionThreads extends ExecutorServiceConfigurator {
   private static final long STACK_BYTES = 16 << 20;
 

@@ -24,12 +24,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens sessions, and moves files piece by piece on a thread that may block. */
-@InternalApi
 public final class SqlClient implements Aurora {
   private static final Logger LOG = LoggerFactory.getLogger(SqlClient.class);
 

@@ -1,7 +1,5 @@
 package dev.troupe.aurora.session;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * What a node's engines have done since its start.
  *
@@ -10,5 +8,4 @@ import org.apache.pekko.annotation.InternalApi;
  * @param commits write transactions that have become durable
  * @param waitingToWrite sessions that wait for their turn at this moment
  */
-@InternalApi
 public record SqlCounters(long statements, long errors, long commits, int waitingToWrite) {}

@@ -8,10 +8,8 @@ import dev.troupe.aurora.engine.Query;
 import dev.troupe.aurora.engine.Variables;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of the sessions' messages, each for life. */
-@InternalApi
 public final class SqlKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -21,12 +21,10 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The sessions and engines of one node. */
-@InternalApi
 public final class SqlNode {
-  /** The role in the directory of a node that can read what a large transaction has written. */
+  /** A node of cluster version 6 refuses large transactions while some node lacks this role. */
   public static final String SHADOW_PAGES = "aurora-shadow-pages";
 
   private final Database database;
@@ -39,15 +37,13 @@ public final class SqlNode {
       Path scratch,
       Network network,
       Address self,
-      Supplier<List<String>> olderNodes,
       Supplier<List<Address>> reachable) {
     SecureRandom random = new SecureRandom();
     NodeClock clock = NodeClock.system();
     ScratchDisk disk = new ScratchDisk(DiskBudget.of(system), scratch);
     Spools spools = new Spools(disk, KryoCodec.of(system), clock, random);
     database =
-        new Database(
-            volume, SqlSettings.of(system.settings().config()), clock, disk, spools, olderNodes);
+        new Database(volume, SqlSettings.of(system.settings().config()), clock, disk, spools);
     Peers peers = new Peers(network, self, KryoCodec.of(system), new ConcurrentHashMap<>());
     Router router = new Router(database, peers, reachable, random);
     router.start(
@@ -68,19 +64,11 @@ public final class SqlNode {
         node.folder(ScratchDisk.NAME),
         node.network(),
         node.address(SqlHost.NAME),
-        () -> olderNodes(node),
         () ->
             node.directory().playing(VolumeNode.ROLE).stream()
                 .filter(Directory.Node::reachable)
                 .map(other -> other.address(SqlHost.NAME))
                 .toList());
-  }
-
-  private static List<String> olderNodes(ClusterNode node) {
-    return node.directory().playing(VolumeNode.ROLE).stream()
-        .filter(other -> !other.roles().contains(SHADOW_PAGES))
-        .map(Directory.Node::name)
-        .toList();
   }
 
   /** The database, from this node. */

@@ -4,10 +4,8 @@ import com.typesafe.config.Config;
 import dev.troupe.aurora.engine.Limits;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.aurora.sql}; {@code aurora-sql.conf} explains each key. */
-@InternalApi
 public record SqlSettings(
     int readEngines,
     Limits read,
@@ -29,7 +27,6 @@ public record SqlSettings(
   private static final long MIB = 1 << 20;
 
   /** A time that may grow with the size of the work. */
-  @InternalApi
   public record TimeLimit(Duration least, long secondsPerMebibyte) {
     private static final TimeLimit AUTO = new TimeLimit(Duration.ofSeconds(30), 1);
 

@@ -4,10 +4,8 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.net.users.Login;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A session that acts for a user: it can be kept from writing, and waits in that user's line. */
-@InternalApi
 public interface WriteGuard {
 
   /** From now on asks before each statement that writes, or takes the turn to write. */

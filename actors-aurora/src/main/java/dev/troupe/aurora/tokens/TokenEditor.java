@@ -12,10 +12,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Replaces tokens of a statement, and keeps all other text. An operator or ?1 is one token. */
-@InternalApi
 public final class TokenEditor {
   private static final Set<String> OPERATORS =
       Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::", "||");

@@ -3,13 +3,11 @@ package dev.troupe.aurora.tokens;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Walks over SQL text by SQLite's rules for words, quotes and comments. That is enough to route and
  * to split statements; SQLite alone parses them.
  */
-@InternalApi
 public final class Tokens {
   private static final char BYTE_ORDER_MARK = 0xFEFF;
 

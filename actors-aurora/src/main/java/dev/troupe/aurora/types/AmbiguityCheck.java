@@ -3,10 +3,8 @@ package dev.troupe.aurora.types;
 import dev.troupe.aurora.SqlException;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Fails a running statement whose answer depends on a type or a zone that nobody has stated. */
-@InternalApi
 public final class AmbiguityCheck {
   /** The SQL function that passes its two arguments to {@link #read}, and gives 1. */
   public static final String FUNCTION = "troupe_read_as";

@@ -7,16 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Infers and caches the signatures of statements, for one version of the schema. */
-@InternalApi
 public final class Inference {
   private static final int CACHED_STATEMENTS = 128;
   private static final int LONGEST_CACHED_TEXT = 8 << 10;
 
   /** The connection on which statements are compiled. */
-  @InternalApi
   public interface Database {
     /** Compiles a statement. */
     SqlDescription describe(String sql);

@@ -10,10 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The types of a statement's parameters and results. Either list may end early. */
-@InternalApi
 public record Signature(
     List<SqlColumn> columns, List<Parameter> parameters, List<SqlType> results) {
 
@@ -27,7 +25,6 @@ public record Signature(
    *     empty unless the statement seeks it in a column, or stores it as a unique key
    * @param schemaTexts the quoted texts with which the schema compares the column that stores it
    */
-  @InternalApi
   public record Parameter(SqlType type, String lookup, Set<Trait> traits, Set<String> schemaTexts) {
     /** A parameter that has no more than a type. */
     public static Parameter of(SqlType type) {
@@ -48,7 +45,6 @@ public record Signature(
   }
 
   /** A session that infers types. */
-  @InternalApi
   public interface Source {
     /** Compiles a statement without running it. */
     CompletionStage<Signature> signature(String sql);
@@ -87,7 +83,7 @@ public record Signature(
     return new SqlResult(columns, rows.toList(), 0, 0);
   }
 
-  /** Reads a node's answer. An older node sends only a description. */
+  /** Reads a node's answer. A statement that no engine compiles has only a description. */
   public static Signature decode(List<SqlResult> tables, SqlDescription description) {
     if (tables.isEmpty()) {
       return of(description.columns());
@@ -98,7 +94,7 @@ public record Signature(
         tables.get(0).rows().stream().map(Signature::type).toList());
   }
 
-  /** Nodes before format 5 know only the first four fields. */
+  /** Nodes of cluster version 6 read two of the traits from fields of their own. */
   private static List<Object> row(Parameter it) {
     Stream<Object> fixed =
         Stream.of(
@@ -113,19 +109,12 @@ public record Signature(
   private static Parameter parameterOf(List<Object> row) {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     for (Trait trait : Trait.values()) {
-      boolean holds =
-          switch (trait) {
-            case MEETS_UTC -> row.get(2).equals(1L);
-            case DIVIDES -> row.get(3).equals(1L);
-            default -> row.size() > 4 && row.get(4).toString().contains(trait.name());
-          };
-      if (holds) {
+      if (row.get(4).toString().contains(trait.name())) {
         traits.add(trait);
       }
     }
-    boolean mayBeObserved = row.size() == 4 && type(row) == SqlType.NONE;
     Set<String> texts = row.stream().skip(5).map(Object::toString).collect(Collectors.toSet());
-    return new Parameter(mayBeObserved ? SqlType.ANY : type(row), "" + row.get(1), traits, texts);
+    return new Parameter(type(row), "" + row.get(1), traits, texts);
   }
 
   private static SqlType type(List<Object> row) {

@@ -1,13 +1,11 @@
 package dev.troupe.aurora.types;
 
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The type that statement and schema give a value. SQLite does not enforce it. Each kind of number
  * includes those before it. Nodes exchange the names.
  */
-@InternalApi
 public enum SqlType {
   /** NULL, or a parameter about which nothing is known. */
   NONE,

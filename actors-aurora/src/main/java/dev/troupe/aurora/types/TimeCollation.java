@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The collations that compare timestamps by their time, and all other text by its bytes. */
-@InternalApi
 public enum TimeCollation {
   /** A timestamp without a zone is in UTC. */
   TROUPE_TIME_UTC,

@@ -1,9 +1,6 @@
 package dev.troupe.aurora.types;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A fact about a parameter's uses beside its type. Nodes exchange the names. */
-@InternalApi
 public enum Trait {
   STORED,
   COMPARED,

@@ -31,20 +31,6 @@ public record VolumeStatus(
     boolean settled,
     Optional<String> problem) {
 
-  /** A status without a problem. */
-  public VolumeStatus(
-      long epoch,
-      String writer,
-      WriterState writerState,
-      long vcl,
-      long vdl,
-      List<ReplicaStatus> replicas,
-      List<GroupStatus> groups,
-      List<NodeStatus> nodes,
-      boolean settled) {
-    this(epoch, writer, writerState, vcl, vdl, replicas, groups, nodes, settled, Optional.empty());
-  }
-
   /** What the writer does. */
   public enum WriterState {
     RECOVERING,

@@ -17,7 +17,6 @@ import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,7 +53,6 @@ class LargeTransactionsTest {
 
   @BeforeEach
   void fill() {
-    aurora.olderNodes = List.of();
     aurora.volume.beforeAppend = () -> {};
     aurora.volume.noRoom = Optional.empty();
     run(sql, "DROP TABLE IF EXISTS t; VACUUM; CREATE TABLE t(n, text, more)");
@@ -112,14 +110,6 @@ class LargeTransactionsTest {
         });
     run(sql, "BEGIN; UPDATE t SET n = 1; COMMIT");
     assertWholeWith(500);
-  }
-
-  @Test
-  void anOlderNodeAllowsOnlySmallTransactions() {
-    aurora.olderNodes = List.of("n3");
-    fails(sql.execute("UPDATE t SET n = 1"), Reason.TOO_LARGE, "upgrade n3");
-    run(sql, "UPDATE t SET n = 2 WHERE rowid = 1");
-    assertWholeWith(2);
   }
 
   @Test

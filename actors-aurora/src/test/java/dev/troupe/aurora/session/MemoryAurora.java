@@ -28,8 +28,6 @@ public final class MemoryAurora implements AutoCloseable {
   /** The node that the failure detector suspects. */
   volatile String away = "";
 
-  volatile List<String> olderNodes = List.of();
-
   private final Map<String, ActorSystem<Void>> systems = new ConcurrentHashMap<>();
   private final Map<String, SqlNode> nodes = new ConcurrentHashMap<>();
   private final Map<String, Consumer<Object>> hosts = new ConcurrentHashMap<>();
@@ -55,7 +53,6 @@ public final class MemoryAurora implements AutoCloseable {
               Path.of(System.getProperty("java.io.tmpdir")),
               network,
               self,
-              () -> olderNodes,
               () -> all.stream().filter(it -> !it.node().equals(away)).toList()));
     }
   }

@@ -125,7 +125,7 @@ record FoundingRules(Set<String> seeds, boolean named) {
     silent.addAll(survey.listening());
     rivals.stream().filter(it -> !survey.hasReport(it)).forEach(silent::add);
     if (!silent.isEmpty()) {
-      return Optional.of(silent + " do not answer or run an earlier release, and may have its log");
+      return Optional.of(silent + " do not answer, and may have its log");
     }
     return survey.groupsAgree()
         ? Optional.empty()

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.voters;
 
+import dev.troupe.cluster.migration.EarlierFolder;
 import dev.troupe.journal.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +30,9 @@ record StoredSystems(Path data) {
     }
   }
 
-  /** A node of release 0.3 has left only the systems' folders. */
   List<String> read() {
     return ROLES.stream()
-        .filter(it -> Files.exists(marker(it)) || Files.isDirectory(data.resolve(it)))
+        .filter(it -> Files.exists(marker(it)) || EarlierFolder.mayHaveData(data, it))
         .toList();
   }
 

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * The answers to one round of questions.
  *
  * @param reports with this node's own
- * @param bystanders the addresses of nodes that have answered, but run none of the groups in
- *     question
+ * @param bystanders the addresses of nodes that have answered, but make no reports
  * @param listening the addresses of nodes that have not answered, but whose port is open
  * @param unanswered the addresses at which this round has asked in vain
  * @param closed the addresses that refuse a connection, so that no process runs there
@@ -29,14 +28,6 @@ record Survey(
     Set<String> listening,
     Set<String> unanswered,
     Set<String> closed) {
-
-  Survey(Report own, List<Report> reports, Set<String> bystanders, Set<String> listening) {
-    this(own, reports, bystanders, listening, Set.of(), Set.of());
-  }
-
-  Survey(Report own, List<Report> reports, Set<String> bystanders) {
-    this(own, reports, bystanders, Set.of());
-  }
 
   Survey with(List<Report> some) {
     return new Survey(own, some, bystanders, listening, unanswered, closed);

@@ -4,7 +4,6 @@ import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
-import dev.troupe.raft.Raft;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -105,7 +104,12 @@ final class Surveyor {
   private CompletionStage<Answer> askOne(Report own, String address) {
     boolean probes = !own.emptyGroups().isEmpty() || own.isMoving();
     return runs(address, VoterProtocol.ACTOR)
-        .thenCompose(reports -> reports ? withReport(address) : withoutReport(own, address))
+        .thenCompose(
+            reports ->
+                reports
+                    ? withReport(address)
+                    : CompletableFuture.completedFuture(
+                        new Answer(address, Optional.empty(), true, Port.UNKNOWN)))
         .exceptionallyAsync(
             silent ->
                 new Answer(
@@ -137,16 +141,6 @@ final class Surveyor {
   private CompletionStage<Answer> withReport(String address) {
     return report(address, ANSWER_LIMIT)
         .thenApply(report -> new Answer(address, Optional.of(report), false, Port.UNKNOWN));
-  }
-
-  /** A node of release 0.3 makes no reports, but may have the groups. */
-  private CompletionStage<Answer> withoutReport(Report own, String address) {
-    return own.groups().keySet().stream()
-        .map(group -> runs(address, Raft.get(system).actorNames(group).get(0)))
-        .reduce(
-            CompletableFuture.completedFuture(false),
-            (some, one) -> some.thenCombine(one, Boolean::logicalOr))
-        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny, Port.UNKNOWN));
   }
 
   private CompletionStage<Boolean> runs(String address, String actor) {

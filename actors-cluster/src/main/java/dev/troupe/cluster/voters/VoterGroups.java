@@ -88,8 +88,8 @@ public final class VoterGroups {
 
   /** The group by this node's settings; only where {@link ClusterSettings#isVoter} holds. */
   public GroupSpec spec(String group, Supplier<StateMachine> machine) {
-    return new GroupSpec(
-        group, settings.name(), settings.voters(), settings.joins(), machine, false);
+    return new GroupSpec(group, settings.name(), settings.voters(), machine)
+        .withJoins(settings.joins());
   }
 
   /** Starts the member of a plain {@link #spec}. */

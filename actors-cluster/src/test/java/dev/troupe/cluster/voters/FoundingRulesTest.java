@@ -42,14 +42,16 @@ class FoundingRulesTest {
 
   /** At the first of the nodes, whose seeds are A, B and C. */
   private static String obstacle(String bystanders, String rivals, Report... nodes) {
-    Survey survey = new Survey(nodes[0], List.of(nodes), names(bystanders));
+    Survey survey =
+        new Survey(nodes[0], List.of(nodes), names(bystanders), Set.of(), Set.of(), Set.of());
     return new FoundingRules(names("ABC"), false)
         .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, names(rivals), Set.of())
         .orElse("");
   }
 
   private static String withPlain(String seeds, String plain, Report... nodes) {
-    Survey survey = new Survey(nodes[0], List.of(nodes), names(plain));
+    Survey survey =
+        new Survey(nodes[0], List.of(nodes), names(plain), Set.of(), Set.of(), Set.of());
     return new FoundingRules(names(seeds), seeds.isEmpty())
         .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, Set.of(), names(plain))
         .orElse("");

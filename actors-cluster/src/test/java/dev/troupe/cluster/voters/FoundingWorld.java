@@ -125,7 +125,13 @@ final class FoundingWorld {
       int round = ++rounds;
       Report own = report();
       Survey survey =
-          new Survey(own, new ArrayList<>(List.of(own)), new TreeSet<>(), new TreeSet<>());
+          new Survey(
+              own,
+              new ArrayList<>(List.of(own)),
+              new TreeSet<>(),
+              new TreeSet<>(),
+              Set.of(),
+              Set.of());
       Set<String> open = rules.whomToAsk(own);
       open.addAll(askers);
       open.addAll(heardOf);

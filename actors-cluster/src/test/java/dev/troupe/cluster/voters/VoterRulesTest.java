@@ -41,7 +41,8 @@ class VoterRulesTest {
 
   private static Survey survey(Report... nodes) {
     return LineageRules.withoutForeign(
-        nodes[0].known(), new Survey(nodes[0], List.of(nodes), Set.of()));
+        nodes[0].known(),
+        new Survey(nodes[0], List.of(nodes), Set.of(), Set.of(), Set.of(), Set.of()));
   }
 
   private static KnownVoters view(Report... nodes) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs, each decided by a seed. All have the {@link AimedFaults}; odd seeds have the
@@ -27,6 +28,7 @@ import org.apache.pekko.actor.Cancellable;
  *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
+@InternalApi
 public record FrangipaniSimulation(String replay, Optional<Consumer<String>> trace)
     implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */

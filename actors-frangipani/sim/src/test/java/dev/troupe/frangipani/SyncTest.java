@@ -9,6 +9,7 @@ import dev.troupe.frangipani.petal.Put;
 import dev.troupe.frangipani.petal.Version;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -169,7 +170,13 @@ class SyncTest extends Scene {
     LogRecord whole = LogRecord.of(List.of(stored.bytes())).orElseThrow();
     LogRecord known =
         new LogRecord(
-            whole.lease(), whole.sequence(), whole.metadata(), whole.cuts(), whole.orphans());
+            whole.lease(),
+            whole.sequence(),
+            whole.metadata(),
+            whole.cuts(),
+            whole.orphans(),
+            List.of(),
+            Optional.empty());
     return stored.with(known.blocks(0).get(0).bytes());
   }
 }

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The locks of one workstation (§5, §6). It keeps a lock until the server revokes it, or it has too
  * many. It gives one up only when no operation uses it and Petal has all that it covers. {@link
  * LockState} has the transitions of each lock.
  */
+@InternalApi
 public final class Clerk {
   /** What the locks cover. */
   public interface Owner {

@@ -18,6 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
  * says that it is over, so a workstation outlives an outage of the lock service with its dirty
  * data.
  */
+@InternalApi
 public final class ClerkSession {
   /** What the workstation hears. */
   public interface Listener {
@@ -74,13 +75,11 @@ public final class ClerkSession {
   }
 
   /** How much longer a valid lease stays so without a renewal. */
-  @InternalApi
   public long validNanos() {
     return Math.max(0, lease.length().toNanos() / 4 * 3 - age());
   }
 
   /** The latest time of the monotonic clock at which the lease is or was valid. */
-  @InternalApi
   public long validUntilNanos() {
     return renewedNanos + lease.length().toNanos() / 4 * 3;
   }

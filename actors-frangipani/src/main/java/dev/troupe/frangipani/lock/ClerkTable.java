@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The lock server's durable state.
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
  * @param serial how many events have led to it
  * @param highest the last lease that was given
  */
+@InternalApi
 public record ClerkTable(long epoch, long serial, long highest, List<Lease> rows)
     implements KryoMessage {
   static final ClerkTable EMPTY = new ClerkTable(0, 0, 0, List.of());

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,9 +101,8 @@ final class Clerks {
             session -> {
               session.heardNanos = world.clock().monotonicNanos();
               session.silentTicks = 0;
-              session.notice = Objects.requireNonNullElse(renew.notice(), "");
-              // An older workstation tells of a loss without its count.
-              session.lostPaths = session.notice.isEmpty() ? 0 : Math.max(1, renew.lostPaths());
+              session.notice = renew.notice();
+              session.lostPaths = renew.lostPaths();
             });
   }
 
@@ -246,7 +244,7 @@ final class Clerks {
     if (session != null) {
       session.channel.add(
           step instanceof Grant grant && session.channel.roomForBlocks() == 0
-              ? new Grant(grant.lock(), grant.mode(), grant.alone())
+              ? new Grant(grant.lock(), grant.mode(), grant.alone(), List.of())
               : step);
     }
   }

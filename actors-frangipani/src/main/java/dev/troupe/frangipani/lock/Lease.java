@@ -3,6 +3,7 @@ package dev.troupe.frangipani.lock;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A row of the clerk table.
@@ -11,6 +12,7 @@ import java.time.Duration;
  * @param slot names its log; no other row has it
  * @param recoverer the lease of the workstation that replays its log; 0 if none does
  */
+@InternalApi
 public record Lease(
     long id, long nonce, int slot, Address clerk, Duration length, boolean expired, long recoverer)
     implements KryoMessage {

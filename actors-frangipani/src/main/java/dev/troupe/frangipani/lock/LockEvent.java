@@ -1,8 +1,10 @@
 package dev.troupe.frangipani.lock;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What the lock server's journal holds. */
+@InternalApi
 public sealed interface LockEvent extends KryoMessage {
   /** A server has begun a new epoch. */
   record Started() implements LockEvent {}

@@ -6,29 +6,22 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What clerks and the lock server tell each other. */
+@InternalApi
 public sealed interface LockMessage extends KryoMessage {
   /**
    * Renews a lease, or asks for one.
    *
    * @param lease 0 while the clerk has none
    * @param sentNanos by the clerk's clock; it comes back in the answer
-   * @param notice of lost changes, for the status; empty without any, and null from release 0.4,
-   *     which skips it
-   * @param lostPaths their number; 0 from release 0.5 and earlier
+   * @param notice of lost changes, for the status; empty without any
+   * @param lostPaths their number
    */
   @Growing
   record Renew(Address from, long nonce, long lease, long sentNanos, String notice, int lostPaths)
-      implements LockMessage {
-    public Renew(Address from, long nonce, long lease, long sentNanos, String notice) {
-      this(from, nonce, lease, sentNanos, notice, 0);
-    }
-
-    public Renew(Address from, long nonce, long lease, long sentNanos) {
-      this(from, nonce, lease, sentNanos, "");
-    }
-  }
+      implements LockMessage {}
 
   /** The lease holds, counted from the sending. */
   record Renewed(Lease lease, long sentNanos) implements LockMessage {}
@@ -62,14 +55,10 @@ public sealed interface LockMessage extends KryoMessage {
   /**
    * With {@code alone} no other clerk has the lock in any mode.
    *
-   * @param blocks of the {@link Release} that has made way for it; release 0.2 skips them
+   * @param blocks of the {@link Release} that has made way for it
    */
   @Growing
-  record Grant(long lock, Mode mode, boolean alone, List<Put> blocks) implements Step {
-    public Grant(long lock, Mode mode, boolean alone) {
-      this(lock, mode, alone, List.of());
-    }
-  }
+  record Grant(long lock, Mode mode, boolean alone, List<Put> blocks) implements Step {}
 
   /** Asks to keep no more than that. */
   record Revoke(long lock, Mode keep) implements Step {}
@@ -78,14 +67,10 @@ public sealed interface LockMessage extends KryoMessage {
    * A release or a downgrade.
    *
    * @param blocks some of those that the lock covers, as Petal has them, which spares the next
-   *     holder their reading; release 0.2 skips them
+   *     holder their reading
    */
   @Growing
-  record Release(long lock, Mode from, Mode to, List<Put> blocks) implements Step {
-    public Release(long lock, Mode from, Mode to) {
-      this(lock, from, to, List.of());
-    }
-  }
+  record Release(long lock, Mode from, Mode to, List<Put> blocks) implements Step {}
 
   /** To a new lock server, for each lock. */
   record Holding(long lock, Mode mode) implements Step {}

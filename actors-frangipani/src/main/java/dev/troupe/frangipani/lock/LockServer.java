@@ -16,6 +16,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * The one active lock server. Its {@link LockServerState} handles the commands; this actor journals
  * what must outlive it.
  */
+@InternalApi
 public final class LockServer extends GuardedMaster<LockServer.Command, LockEvent, ClerkTable> {
   /** Its name in the network and in the journal. */
   public static final String NAME = "frangipani-locks";

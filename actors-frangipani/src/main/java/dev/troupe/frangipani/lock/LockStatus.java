@@ -17,16 +17,5 @@ public record LockStatus(
     int locks,
     List<String> lostChanges,
     int lostPaths) {
-  public static final LockStatus STARTING = new LockStatus(true, 0, 0, 0);
-
-  /** With one path for each workstation that has lost changes. */
-  public LockStatus(
-      boolean recovering, int workstations, int unrecovered, int locks, List<String> lostChanges) {
-    this(recovering, workstations, unrecovered, locks, lostChanges, lostChanges.size());
-  }
-
-  /** Without lost changes. */
-  public LockStatus(boolean recovering, int workstations, int unrecovered, int locks) {
-    this(recovering, workstations, unrecovered, locks, List.of());
-  }
+  public static final LockStatus STARTING = new LockStatus(true, 0, 0, 0, List.of(), 0);
 }

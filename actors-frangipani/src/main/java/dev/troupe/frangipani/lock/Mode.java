@@ -1,8 +1,10 @@
 package dev.troupe.frangipani.lock;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** How a lock is held; a later mode includes the earlier ones. */
+@InternalApi
 public enum Mode implements KryoMessage {
   NONE,
   /**

@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.nio;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

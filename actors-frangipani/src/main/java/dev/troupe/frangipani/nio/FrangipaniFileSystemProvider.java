@@ -34,11 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Opens {@code frangipani://[SNAPSHOT@]HOST:DATAPORT/path}. The JDK finds it on the class path, and
  * it starts nothing until such a URI is used.
  */
+@InternalApi
 public final class FrangipaniFileSystemProvider extends FileSystemProvider {
   static final String SCHEME = "frangipani";
 

@@ -6,11 +6,13 @@ import java.sql.DriverPropertyInfo;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Properties;
 import java.util.logging.Logger;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Installs {@link H2Path} if H2 is on the class path. It poses as a driver, for no URL, because
  * {@code DriverManager} constructs all drivers before its first connection and H2 has no such hook.
  */
+@InternalApi
 public final class H2Registration implements Driver {
   public H2Registration() {
     if (H2Registration.class.getResource("/org/h2/store/fs/FilePath.class") != null) {

@@ -2,12 +2,14 @@ package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.Comparator;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Names one version of a block.
  *
  * @param generation in which it was written; each snapshot ends a generation
  */
+@InternalApi
 public record BlockKey(int stripe, long block, long generation)
     implements KryoMessage, Comparable<BlockKey> {
   private static final Comparator<BlockKey> ORDER =

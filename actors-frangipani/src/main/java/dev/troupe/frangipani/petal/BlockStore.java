@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The versions on one server's disk. Methods block, and one thread calls at a time. */
+@InternalApi
 public interface BlockStore extends AutoCloseable {
   /**
    * Opens the store: at the start, and again after each failure. It must refuse a disk that lacks a
@@ -36,13 +37,11 @@ public interface BlockStore extends AutoCloseable {
   List<Version> write(Collection<Version> versions) throws IOException;
 
   /** The epoch of the map under which it has last written; 0 if that is not known. */
-  @InternalApi
   default long epoch() {
     return 0;
   }
 
   /** The following writes belong to this epoch, which becomes durable with them. */
-  @InternalApi
   default void enter(long epoch) {}
 
   /** Comes at each heartbeat, for work that need not hold up a write. */
@@ -52,7 +51,6 @@ public interface BlockStore extends AutoCloseable {
   long free() throws IOException;
 
   /** The part of {@link #free} that lies within its own files. */
-  @InternalApi
   default long reusable() throws IOException {
     return 0;
   }

@@ -2,11 +2,13 @@ package dev.troupe.frangipani.petal;
 
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The shape of the virtual disk. Extents of 16 blocks are hashed to stripes, the unit in which
  * replicas are compared. A range of stripes is a partition, the unit in which they are placed.
  */
+@InternalApi
 public final class Blocks {
   /** Most bytes of a block. A block that nobody has written has none. */
   public static final int SIZE = 64 << 10;

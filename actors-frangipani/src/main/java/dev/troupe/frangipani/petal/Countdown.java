@@ -1,6 +1,9 @@
 package dev.troupe.frangipani.petal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** Runs an action when all parts of some work have ended, and no further ones will begin. */
+@InternalApi
 public final class Countdown {
   private int open = 1;
   private Runnable action;

@@ -1,10 +1,12 @@
 package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Shortens a block to {@code keep} bytes, and decommits the blocks after it and before {@code end}.
  */
+@InternalApi
 public record Cut(long block, int keep, long end) implements KryoMessage {
   public Cut {
     if (block < 0 || end <= block || keep < 0 || keep >= Blocks.SIZE) {

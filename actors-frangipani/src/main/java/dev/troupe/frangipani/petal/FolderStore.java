@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * in slots of one file, where no compaction copies them. A slot is never overwritten while the map
  * names it, so a crash tears no block.
  */
+@InternalApi
 public final class FolderStore implements BlockStore {
   private static final Logger LOG = LoggerFactory.getLogger(FolderStore.class);
   private static final int SHORT_BYTES = 16 << 10;
@@ -99,9 +100,7 @@ public final class FolderStore implements BlockStore {
     epoch = Files.exists(folder.resolve(ACCEPT_OLDER_MAP)) ? 0 : header.epoch();
     long digest = found.digest;
     try (Batch batch = map.batch()) {
-      if (found.inLabelSlot.isPresent()) {
-        digest += move(batch, found.inLabelSlot.get());
-      }
+      digest += found.labelSlot.vacate(slots, batch);
       batch.commit(header);
     }
     slots.extend();
@@ -119,29 +118,17 @@ public final class FolderStore implements BlockStore {
     Disk.real().syncFolder(folder);
   }
 
-  /** Returns the change of the digest. */
-  private long move(Batch batch, BlockKey key) throws RocksDBException, IOException {
-    Row row = map.row(key);
-    byte[] bytes = slots.read(row.slot(), row.length());
-    Row moved = row.in(bytes == null ? Row.NO_SLOT : slots.write(bytes));
-    slots.sync();
-    batch.put(key, moved);
-    return moved.digest() - row.digest();
-  }
-
   @Override
   public long disk() {
     return header.label().disk();
   }
 
   @Override
-  @InternalApi
   public long epoch() {
     return header.epoch();
   }
 
   @Override
-  @InternalApi
   public void enter(long next) {
     epoch = next;
   }
@@ -282,7 +269,6 @@ public final class FolderStore implements BlockStore {
   }
 
   @Override
-  @InternalApi
   public long reusable() throws IOException {
     return slots.freeBytes();
   }

@@ -3,23 +3,19 @@ package dev.troupe.frangipani.petal;
 import java.nio.ByteBuffer;
 
 /**
- * The first row of the physical map, which each commit replaces. Format 1 has only the disk's
- * number, and its folder has no labels.
+ * The first row of the physical map, which each commit replaces. Until the folder has its labels,
+ * it has only the disk's number.
  *
  * @param digest the sum of the rows' digests. RocksDB takes a cut MANIFEST or a cut older log for a
  *     whole one, and then has the last commit without some earlier ones
- * @param epoch as {@link BlockStore#epoch}. Earlier releases neither write nor read it
+ * @param epoch as {@link BlockStore#epoch}. It is 0 where the row ends before it
  */
 record Header(int format, Label label, long digest, long epoch) {
   static final int UNLABELLED = 1;
   static final int FORMAT = 2;
 
-  Header(int format, Label label, long digest) {
-    this(format, label, digest, 0);
-  }
-
   static Header unlabelled(long disk) {
-    return new Header(UNLABELLED, new Label(disk, 0, 0), 0);
+    return new Header(UNLABELLED, new Label(disk, 0, 0), 0, 0);
   }
 
   static Header of(byte[] bytes) {
@@ -31,7 +27,7 @@ record Header(int format, Label label, long digest, long epoch) {
             new Label(in.getLong(), in.getLong(), in.getLong()),
             in.getLong(),
             in.hasRemaining() ? in.getLong() : 0)
-        : new Header(format, new Label(format == UNLABELLED ? in.getLong() : 0, 0, 0), 0);
+        : new Header(format, new Label(format == UNLABELLED ? in.getLong() : 0, 0, 0), 0, 0);
   }
 
   boolean isLabelled() {

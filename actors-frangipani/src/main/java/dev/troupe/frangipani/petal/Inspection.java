@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.frangipani.migration.LabelSlot;
 import dev.troupe.journal.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,7 @@ final class Inspection {
   /** The slots that have a block or are bad. */
   final BitSet taken = new BitSet();
 
-  /** The block that format 1 has put where the label belongs. */
-  Optional<BlockKey> inLabelSlot = Optional.empty();
+  final LabelSlot labelSlot = new LabelSlot();
 
   long digest;
   final boolean dropsBadTail;
@@ -115,9 +115,7 @@ final class Inspection {
     if (row.hasSlot()) {
       taken.set(row.slot());
     }
-    if (row.slot() == SlotFile.LABEL_SLOT) {
-      inLabelSlot = Optional.of(key);
-    }
+    labelSlot.see(key, row);
     return true;
   }
 
@@ -133,7 +131,7 @@ final class Inspection {
       loss = Optional.of("the file blocks cannot be read: " + unreadable.get());
     } else {
       // A user's block may look like a label.
-      loss = FolderRules.loss(found, digest, inFile, inSlots.filter(any -> inLabelSlot.isEmpty()));
+      loss = FolderRules.loss(found, digest, inFile, inSlots.filter(any -> labelSlot.isFree()));
     }
     if (loss.isPresent() && !acceptsLoss) {
       throw refusal(loss.get());

@@ -1,8 +1,10 @@
 package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The keys from {@code from} on and before {@code to}. */
+@InternalApi
 public record KeyRange(BlockKey from, BlockKey to) implements KryoMessage {
   static final KeyRange ALL = stripes(0, Blocks.STRIPES);
 

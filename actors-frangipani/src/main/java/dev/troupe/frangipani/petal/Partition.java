@@ -3,6 +3,7 @@ package dev.troupe.frangipani.petal;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The servers of a part of the disk, each named by its disk.
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
  * @param joining get new writes, and catch up on the old ones
  * @param targets where the partition belongs
  */
+@InternalApi
 public record Partition(List<Long> replicas, List<Long> joining, List<Long> targets)
     implements KryoMessage {
   Partition joinedOnlyBy(Predicate<Long> able) {

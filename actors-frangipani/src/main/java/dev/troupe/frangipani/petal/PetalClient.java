@@ -23,6 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
  * calls {@link #send} after each. It repeats a request until it is done, and calls back in that
  * actor. Reads and writes may begin once {@link #map} has an epoch.
  */
+@InternalApi
 public final class PetalClient {
   private final NodeWorld world;
   private final Contacts contacts;
@@ -36,11 +37,6 @@ public final class PetalClient {
   private long room = Long.MAX_VALUE;
   private long bundles;
   private boolean unsent;
-
-  /** Asks for the map. {@code onRefusal} hears why a request was not done this time. */
-  public PetalClient(NodeWorld world, Address self, Consumer<Outcome> onRefusal) {
-    this(world, Hints.NONE, self, onRefusal);
-  }
 
   /** The same, on a member of a cluster. */
   public PetalClient(NodeWorld world, Hints hints, Address self, Consumer<Outcome> onRefusal) {
@@ -121,7 +117,6 @@ public final class PetalClient {
   }
 
   /** Bytes that the disk could take, by the servers' last answers. */
-  @InternalApi
   public long available() {
     // A disk with few partitions leaves some of many servers empty.
     List<Long> used = map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();

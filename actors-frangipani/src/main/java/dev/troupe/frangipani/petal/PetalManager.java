@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * map. On the replicated journal a Raft group agrees on them, and a deposed manager can add none.
  * Reads and writes of blocks do not need it.
  */
+@InternalApi
 public final class PetalManager extends GuardedMaster<PetalManager.Command, PetalMap, PetalMap> {
   /** Its name in the network and in the journal. */
   public static final String NAME = "petal-manager";

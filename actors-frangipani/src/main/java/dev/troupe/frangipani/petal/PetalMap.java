@@ -14,6 +14,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param leastCopies a partition with fewer replicas does not serve
  * @param manager where the manager has last run; a client that knows one node learns the rest here
  */
+@InternalApi
 public record PetalMap(
     long epoch,
     int leastCopies,
@@ -76,7 +77,6 @@ public record PetalMap(
   }
 
   /** How many partitions these servers have, or are to get. */
-  @InternalApi
   public long partitionsOn(Predicate<Server> chosen) {
     List<Long> disks = servers.stream().filter(chosen).map(Server::disk).toList();
     return partitions.stream()
@@ -92,7 +92,7 @@ public record PetalMap(
     return servers.stream()
         .filter(server -> server.disk() == disk && !server.up())
         .mapToLong(Server::life)
-        .filter(last -> last > 0 && last <= epoch) // earlier releases leave the random life there
+        .filter(last -> last > 0 && last <= epoch) // a stored map may have the random life there
         .findFirst()
         .orElse(epoch);
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What clients, servers and the manager tell each other. A {@link PetalMap} is a message, too. */
+@InternalApi
 public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalManager.Command {
   // Client and server.
 
@@ -40,15 +41,11 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /**
    * Each block is atomic, the whole is not.
    *
-   * @param bundle release 0.2 skips it
+   * @param bundle present if it is one of several parts that were sent together
    */
   @Growing
   record Write(long lease, List<Cut> cuts, List<Put> puts, Optional<Bundle> bundle)
-      implements Access {
-    public Write(long lease, List<Cut> cuts, List<Put> puts) {
-      this(lease, cuts, puts, Optional.empty());
-    }
-  }
+      implements Access {}
 
   /** How a request has ended. */
   enum Outcome implements KryoMessage {
@@ -100,7 +97,7 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /**
    * Answered when durable. Without versions it confirms that the member is still in the epoch.
    *
-   * @param bundle of the client's write; release 0.2 skips it
+   * @param bundle of the client's write
    */
   @Growing
   record Apply(List<Version> versions, Optional<Bundle> bundle) implements Task {
@@ -149,11 +146,9 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
       implements PetalMessage {}
 
   /** The manager makes no map, because the servers of these nodes know later ones. */
-  @InternalApi
   record ManagerBehind(List<String> nodes) implements PetalMessage {}
 
   /** A server refuses a map whose generation would hide its versions of this one. */
-  @InternalApi
   record HasGeneration(long generation) implements PetalMessage {}
 
   /** Asks that Petal refuse the writes of leases that are over. */

@@ -25,11 +25,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps its partitions of the virtual disk. A store that fails is opened anew, and the server comes
  * back in a new life, as after a crash.
  */
+@InternalApi
 public final class PetalServer {
   /** Its name in the network. */
   public static final String NAME = "petal";

@@ -14,29 +14,6 @@ public record PetalSettings(
     String journalPlugin,
     String snapshotPlugin,
     Duration scrubPeriod) {
-  /** With the default {@code scrub-period}. */
-  public PetalSettings(
-      int copies,
-      int leastCopies,
-      int partitions,
-      Duration heartbeat,
-      Duration downAfter,
-      Duration replaceAfter,
-      long keptFree,
-      String journalPlugin,
-      String snapshotPlugin) {
-    this(
-        copies,
-        leastCopies,
-        partitions,
-        heartbeat,
-        downAfter,
-        replaceAfter,
-        keptFree,
-        journalPlugin,
-        snapshotPlugin,
-        Duration.ofDays(7));
-  }
 
   /** Below this a server takes no write at all: its index must still be able to grow. */
   long lastReserve() {

@@ -1,5 +1,7 @@
 package dev.troupe.frangipani.petal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * How a server stands.
  *
@@ -7,6 +9,7 @@ package dev.troupe.frangipani.petal;
  * @param free bytes that its disk can still take
  * @param failure why its store is closed, or why the manager makes no map; else empty
  */
+@InternalApi
 public record PetalStatus(State state, PetalMap map, long used, long free, String failure) {
   public static final PetalStatus STARTING =
       new PetalStatus(State.OPENING, PetalMap.NONE, 0, 0, "");

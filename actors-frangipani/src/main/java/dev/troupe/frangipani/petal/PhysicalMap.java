@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
+import org.apache.pekko.annotation.InternalApi;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.LiveFileMetaData;
@@ -19,7 +20,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /** The paper's physical map in RocksDB, with the short blocks and the slots that are bad. */
-final class PhysicalMap implements AutoCloseable {
+@InternalApi
+public final class PhysicalMap implements AutoCloseable {
   static final String NAME = "map";
 
   private static final byte[] HEADER = {0};
@@ -126,10 +128,10 @@ final class PhysicalMap implements AutoCloseable {
   }
 
   /** Changes that take effect together. */
-  final class Batch implements AutoCloseable {
+  public final class Batch implements AutoCloseable {
     private final WriteBatch batch = new WriteBatch();
 
-    void put(BlockKey key, Row row) throws RocksDBException {
+    public void put(BlockKey key, Row row) throws RocksDBException {
       batch.put(key(ROWS, key), row.bytes());
     }
 

@@ -2,13 +2,15 @@ package dev.troupe.frangipani.petal;
 
 import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A row of the physical map. A block without a slot has its bytes in a row of their own, unless
  * they are lost.
  */
-record Row(long stamp, int length, int checksum, int slot) {
-  static final int NO_SLOT = -1;
+@InternalApi
+public record Row(long stamp, int length, int checksum, int slot) {
+  public static final int NO_SLOT = -1;
 
   static Row of(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -32,16 +34,12 @@ record Row(long stamp, int length, int checksum, int slot) {
     return slot != NO_SLOT;
   }
 
-  Row in(int other) {
-    return new Row(stamp, length, checksum, other);
-  }
-
   Version at(BlockKey key) {
     return new Version(key, stamp, length, null);
   }
 
   /** Its share of {@link Header#digest}. */
-  long digest() {
+  public long digest() {
     return stamp + slot * 0x9E3779B97F4A7C15L;
   }
 }

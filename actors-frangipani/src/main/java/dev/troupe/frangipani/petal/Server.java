@@ -2,6 +2,7 @@ package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A Petal server in the map.
@@ -9,8 +10,9 @@ import dev.troupe.net.Address;
  * @param disk drawn when its folder was made: a node with an empty disk is another server
  * @param life drawn at each start. A server adopts only maps that name its life, so it never
  *     returns to an epoch that it has left. A server that is down has no life, and here stands the
- *     last epoch in which it was up: the record cannot grow while earlier releases read it
+ *     last epoch in which it was up, since this stored record cannot grow
  */
+@InternalApi
 public record Server(long disk, long life, Address address, boolean up) implements KryoMessage {
   Server down(long lastEpoch) {
     return new Server(disk, lastEpoch, address, false);

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,9 +16,10 @@ import org.slf4j.LoggerFactory;
  * A file of slots of one block each; the first has the label. The lowest free slot is used first,
  * so that the file can shrink.
  */
-final class SlotFile implements AutoCloseable {
+@InternalApi
+public final class SlotFile implements AutoCloseable {
   static final String NAME = "blocks";
-  static final int LABEL_SLOT = 0;
+  public static final int LABEL_SLOT = 0;
 
   private static final Logger LOG = LoggerFactory.getLogger(SlotFile.class);
 
@@ -77,7 +79,7 @@ final class SlotFile implements AutoCloseable {
     lowestFree = Math.min(lowestFree, slot);
   }
 
-  int write(byte[] bytes) throws IOException {
+  public int write(byte[] bytes) throws IOException {
     int slot = taken.nextClearBit(lowestFree);
     lowestFree = slot + 1;
     taken.set(slot);
@@ -103,7 +105,7 @@ final class SlotFile implements AutoCloseable {
    * only a text in the machine's language. So an error counts against the slot if it comes twice
    * while the file otherwise works.
    */
-  byte[] read(int slot, int length) throws IOException {
+  public byte[] read(int slot, int length) throws IOException {
     try {
       return read(file, reader, offset(slot), length);
     } catch (IOException first) {
@@ -161,7 +163,7 @@ final class SlotFile implements AutoCloseable {
     return bad.get(slot);
   }
 
-  void sync() throws IOException {
+  public void sync() throws IOException {
     file.force(false);
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The snapshots of the disk.
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  *     instant
  * @param sweep one was deleted, and the primaries still remove the versions that it alone needed
  */
+@InternalApi
 public record Snapshots(
     long generation, List<Snapshot> taken, Optional<Snapshot> pending, boolean sweep)
     implements KryoMessage {

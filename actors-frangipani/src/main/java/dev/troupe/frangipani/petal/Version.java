@@ -2,6 +2,7 @@ package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One version of a block. An empty one hides the older versions that snapshots still need.
@@ -9,6 +10,7 @@ import java.util.List;
  * @param stamp drawn for each write: replicas with equal stamps have equal bytes
  * @param bytes null in a listing, and where they are damaged
  */
+@InternalApi
 public record Version(BlockKey key, long stamp, int length, byte[] bytes) implements KryoMessage {
   /** To write this removes the version of that key. */
   static Version removal(BlockKey key) {

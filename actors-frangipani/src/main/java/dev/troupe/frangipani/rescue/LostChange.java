@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -15,7 +14,6 @@ import org.apache.pekko.util.ByteString;
  * @param what in words, such as "its deletion"
  * @param copy present if the file's bytes have changed
  */
-@InternalApi
 public record LostChange(List<String> names, String what, Optional<Copy> copy) {
   /**
    * The file as the workstation had it.

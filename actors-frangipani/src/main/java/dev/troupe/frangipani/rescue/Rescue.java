@@ -1,10 +1,8 @@
 package dev.troupe.frangipani.rescue;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes the changes that a workstation cannot keep. The workstation's actor calls it. */
-@InternalApi
 public interface Rescue {
   /** Saves nothing. */
   Rescue NONE = new Rescue() {};

@@ -27,14 +27,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Saves each loss in a new local folder that only this account may read: the files under {@code
  * files/}, and a line for each path in {@code paths.txt}. The notice lasts until the folder is
  * deleted.
  */
-@InternalApi
 public final class RescueFolder implements Rescue {
   private static final Path LASTING_TEMP = Path.of("/var/tmp");
   private static final int MOST_NAMED_LOSSES = 4;

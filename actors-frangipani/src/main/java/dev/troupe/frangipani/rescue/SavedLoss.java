@@ -3,7 +3,6 @@ package dev.troupe.frangipani.rescue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The paths whose changes were lost together, and their rescued copies.
@@ -11,7 +10,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param folder has the copies; null if it could not be made
  * @param summary one line for the cluster's status
  */
-@InternalApi
 public record SavedLoss(String folder, String summary, List<LostPath> paths) {
   /**
    * One path of a loss.

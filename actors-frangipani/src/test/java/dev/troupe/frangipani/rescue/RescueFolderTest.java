@@ -27,7 +27,8 @@ class RescueFolderTest {
   private static LostChange file(long offset, String text, long size, String... names) {
     var pages = new TreeMap<>(Map.of(offset, text.getBytes(UTF_8)));
     Instant at = Instant.EPOCH;
-    FileStatus status = new FileStatus(1, 1, FileKind.FILE, 1, size, 04750, 0, 0, at, at, at, at);
+    FileStatus status =
+        new FileStatus(1, 1, FileKind.FILE, 1, size, 04750, 0, 0, at, at, at, at, 0, size);
     Map<String, ByteString> xattrs =
         Map.of("user.tag", ByteString.fromString("red"), "trusted.t", ByteString.emptyByteString());
     return new LostChange(

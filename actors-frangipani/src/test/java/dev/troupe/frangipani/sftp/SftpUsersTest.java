@@ -144,7 +144,7 @@ class SftpUsersTest {
 
   @Test
   void aUserBeyondHerShareIsToldSo() throws Exception {
-    try (TestPort small = new TestPort(folder, Map.of("max-sessions", 3), () -> files)) {
+    try (TestPort small = new TestPort(folder, Map.of("max-sessions", 4), () -> files)) {
       small.users.update(List.of(User.of("anybody", "secret", HOME)));
       CompletableFuture<String> reason = new CompletableFuture<>();
       small.client.addSessionListener(
@@ -158,7 +158,7 @@ class SftpUsersTest {
       for (int i = 0; i < 3; i++) {
         small.login("secret");
       }
-      assertThat(Await.await(reason)).contains("the share of anybody is 2 of the 3 connections");
+      assertThat(Await.await(reason)).contains("the share of anybody is 2 of the 4 connections");
     }
   }
 

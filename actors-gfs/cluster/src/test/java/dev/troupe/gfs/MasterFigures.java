@@ -8,6 +8,7 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.FolderRow;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.chunks.Servers;
@@ -15,7 +16,6 @@ import dev.troupe.gfs.master.log.OperationLog;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkTable;
-import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespaceEditor;
@@ -34,7 +34,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
-import org.pcollections.TreePSet;
 
 /**
  * Prints what a large namespace costs the master: heap, pauses during a checkpoint, a start, a
@@ -126,8 +125,7 @@ final class MasterFigures {
           NamespacePath.of("/data/day-" + done / IN_A_FOLDER),
           0);
     }
-    return new Metadata(
-        edit.names(), GivenAnswers.EMPTY, TreePSet.empty(), base + files, base + files, true);
+    return new Metadata(edit.names(), List.of(), List.of(), base + files, base + files, List.of());
   }
 
   private static Servers locations(GfsSettings settings, Metadata state, List<String> nodes) {
@@ -160,7 +158,7 @@ final class MasterFigures {
             GfsNode.ROLE,
             GfsActors.MASTER,
             run ->
-                Master.create(
+                BatchQueue.create(
                     new Setup(
                         settings,
                         run.network(),

@@ -4,7 +4,6 @@ import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.Places;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.OwnFiles.Doubt;
-import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.net.Address;
@@ -236,8 +235,8 @@ final class Audit {
   }
 
   private void locate(User user, FileStatus file, Map<FileStatus, List<ChunkPlace>> found) {
-    // Such a client may also get its answers in bundles.
-    String name = (world.hasPacks ? Bundles.PACK_CLIENT : "") + "audit-" + file.fileId();
+
+    String name = "audit-" + file.fileId();
     user.network()
         .world()
         .network()

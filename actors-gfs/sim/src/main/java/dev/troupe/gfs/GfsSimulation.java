@@ -21,6 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
  * then, in quiet, everybody must be served again and each chunk get its replicas back; and at the
  * end all that was acknowledged is read.
  */
+@InternalApi
 public final class GfsSimulation implements Simulation<CountedReport> {
 
   /** Chunkservers of a run. */
@@ -68,7 +69,6 @@ public final class GfsSimulation implements Simulation<CountedReport> {
    *
    * @throws IllegalArgumentException unless it is 5 to 200
    */
-  @InternalApi
   public GfsSimulation withNodes(int nodes) {
     if (nodes < SERVERS || nodes > MOST_SERVERS) {
       throw new IllegalArgumentException("must be " + SERVERS + " to " + MOST_SERVERS);
@@ -77,7 +77,6 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   }
 
   /** How many users a run has. */
-  @InternalApi
   public int users() {
     return USERS * servers / SERVERS;
   }

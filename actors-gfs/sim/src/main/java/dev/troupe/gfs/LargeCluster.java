@@ -2,10 +2,15 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
+import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.Setup;
+import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
@@ -257,14 +262,20 @@ public final class LargeCluster {
           }
         };
     return Behaviors.<MasterCommand>setup(
-        context ->
-            Master.createOn(
-                state,
-                GfsSettings.of(context.getSystem().settings().config()),
-                network,
-                new SimulatedNetwork(world),
-                world.random(),
-                now -> status = now));
+        context -> {
+          GfsSettings gfs = GfsSettings.of(context.getSystem().settings().config());
+          NodeClock clock = new SimulatedNetwork(world);
+          return BatchQueue.withOwnStandby(
+              new Setup(
+                  gfs,
+                  network,
+                  clock,
+                  world.random(),
+                  now -> status = now,
+                  Peers.NONE,
+                  Runnable::run),
+              Standby.create(gfs, () -> state));
+        });
   }
 
   private String line() {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.pcollections.TreePSet;
 
 /**
  * Where the full chunks of a large cluster are, as a formula, so that its chunkservers need no
@@ -109,7 +108,6 @@ final class ModelLayout {
           file, NamespacePath.of("/data/%s/part-%s".formatted(made / 100_000, made)), MILLIS);
     }
     long lastHandle = empty.nextHandle() + chunks() - 1;
-    return new Metadata(
-        edit.names(), empty.answers(), TreePSet.empty(), file - 1, lastHandle, true);
+    return new Metadata(edit.names(), List.of(), List.of(), file - 1, lastHandle, List.of());
   }
 }

@@ -65,7 +65,8 @@ class ChunkServerFaultsTest {
     long id = world.nextId();
     List<Address> chain = Stream.of("n2", "n3").map(ChunkServerSim::server).toList();
     Push push = new Push(world.client, data, bytes, Checksums.ofBlocks(bytes, bytes.length), chain);
-    Write write = new Write(world.client, id, ChunkServerSim.HANDLE, 1, data, GfsLimits.APPEND);
+    Write write =
+        new Write(world.client, id, ChunkServerSim.HANDLE, 1, data, GfsLimits.APPEND, false);
     world.insist(
         () -> world.tell("n1", push),
         () ->

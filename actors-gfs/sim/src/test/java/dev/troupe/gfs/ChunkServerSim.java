@@ -168,7 +168,7 @@ final class ChunkServerSim implements AutoCloseable {
   /** A chunk without data on these servers, the first of which is the primary. */
   void begin(long version, String... servers) {
     for (String server : servers) {
-      order(server, new GfsMessage.CreateReplica(master, nextId(), HANDLE, version));
+      order(server, new GfsMessage.CreateReplica(master, nextId(), HANDLE, version, 0, false));
     }
     grant(version, 0, servers);
   }
@@ -198,7 +198,7 @@ final class ChunkServerSim implements AutoCloseable {
   /** Asks the primary to write; gives its answer. */
   GfsMessage write(String primary, long version, DataId data, long offset) {
     long id = nextId();
-    tell(primary, new GfsMessage.Write(client, id, HANDLE, version, data, offset));
+    tell(primary, new GfsMessage.Write(client, id, HANDLE, version, data, offset, false));
     return answer(id);
   }
 

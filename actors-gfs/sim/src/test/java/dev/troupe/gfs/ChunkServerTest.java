@@ -178,7 +178,7 @@ class ChunkServerTest {
     DataId data = world.push(bytes(10), ALL);
     world.sim.node("n1").pause();
     long id = world.nextId();
-    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, data, 0));
+    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, data, 0, false));
     world.sim.runFor(Duration.ofSeconds(61));
     world.sim.node("n1").resume();
     assertRefused(world.answer(id), Refusal.STALE);
@@ -254,7 +254,7 @@ class ChunkServerTest {
     assertOnAll(bytes(30_000), 70_000);
   }
 
-  /** Readers go by this where the master tells no committed length, as that of release 0.2. */
+  /** Readers go by this where the master tells no committed length. */
   @Test
   void aTornReplicaTellsItsReadersThatItMayEndTooSoon() throws IOException {
     append(bytes(1_000));
@@ -322,7 +322,16 @@ class ChunkServerTest {
     }
     var copy =
         new CopyReplica(
-            world.master, world.nextId(), HANDLE, 2, 200_001, ChunkServerSim.server("n1"), 2, 0);
+            world.master,
+            world.nextId(),
+            HANDLE,
+            2,
+            200_001,
+            ChunkServerSim.server("n1"),
+            2,
+            0,
+            HANDLE,
+            0);
     assertThat(world.order("n3", copy).refusal()).isNull();
     assertThat(((Bytes) world.read("n3", 2, 100_000, 200_000)).bytes()).isEqualTo(bytes(100_001));
     assertThat(world.grant(2, 200_001, ALL).refusal()).isNull();
@@ -343,7 +352,16 @@ class ChunkServerTest {
       world.tell(
           "n3",
           new CopyReplica(
-              world.master, id, HANDLE, version, 20, ChunkServerSim.server("n1"), version, 0));
+              world.master,
+              id,
+              HANDLE,
+              version,
+              20,
+              ChunkServerSim.server("n1"),
+              version,
+              0,
+              HANDLE,
+              0));
       world.sim.runFor(Duration.ofMillis(20));
       // The last bytes and the order to delete wait together, so their work on the disk races.
       world.sim.node("n3").pause();
@@ -368,7 +386,7 @@ class ChunkServerTest {
     DataId second = world.push(bytes(20), ALL);
     world.sim.node("n3").pause();
     long id = world.nextId();
-    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, first, 0));
+    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, first, 0, false));
     world.sim.runFor(Duration.ofMillis(200));
 
     world.drain("n1");
@@ -380,7 +398,8 @@ class ChunkServerTest {
     assertThat(world.answer(id)).isInstanceOf(Written.class);
     world.sim.runUntil("drained", () -> world.drained.contains("n1"), Duration.ofSeconds(1));
     assertRefused(world.write("n1", 1, second, 10), Refusal.STALE);
-    var create = new GfsMessage.CreateReplica(world.master, world.nextId(), HANDLE + 1, 1);
+    var create =
+        new GfsMessage.CreateReplica(world.master, world.nextId(), HANDLE + 1, 1, 0, false);
     assertThat(world.order("n1", create).refusal()).isEqualTo(Refusal.NO_ROOM);
     assertOnAll(bytes(10), 0);
   }
@@ -447,7 +466,8 @@ class ChunkServerTest {
 
     world.tell(
         "n1",
-        new GfsMessage.Write(world.client, world.nextId(), HANDLE, 1, data, GfsLimits.APPEND));
+        new GfsMessage.Write(
+            world.client, world.nextId(), HANDLE, 1, data, GfsLimits.APPEND, false));
     world.sim.runFor(Duration.ofSeconds(1));
 
     assertThat(FoundReplica.of(world.sim.node("n2").files(), HANDLE).bytes()).hasSize(10);

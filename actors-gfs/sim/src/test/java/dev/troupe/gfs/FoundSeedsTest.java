@@ -17,11 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FoundSeedsTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "VERSION_HIDDEN_BY_A_HOLE, 11000116, true",
-    "LATE_ORDER_TO_COPY_REFUSED, 8100002, true",
     "RENAME_OF_A_DEAD_CLIENT, 8100000, true",
-    "UNMOVED_CHUNK_LACKS_A_REPLICA, 4400854, false",
-    "OTHER_REPLICA_ON_A_DEAD_DISK, 3701904, false"
+    "UNMOVED_CHUNK_LACKS_A_REPLICA, 4400854, false"
   })
   void aSeedReachesItsCaseAndPasses(RareCase wanted, long seed, boolean withStallsAndHoles) {
     Set<RareCase> reached = EnumSet.noneOf(RareCase.class);

@@ -9,10 +9,12 @@ import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.SimulatedDisk.Health;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.net.Address;
+import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.SimFiles;
 import dev.troupe.testkit.sim.SimNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +142,55 @@ class JudgeCasesTest {
   }
 
   @Test
-  void noLogIsShortenedWhoseOtherReplicaIsOnADiskThatIsNotTakenBack() {
+  void aShortenedLogCountsWithTheVersionThatAHoleHides() throws IOException {
+    audit.ask(user -> user.gfs().append("/a", RECORD));
+    SimFiles files = files("s1");
+    String log = FoundReplica.log(handle());
+    int written = files.length(log);
+    world.sim.node("s1").crash();
+    files.write(log, new byte[written]);
+    files.sync(log);
+    files.syncFolder();
+
+    damage.shortenLogs(world.sim.node("s1"));
+
+    assertThat(world.watch.reached()).containsExactly(RareCase.VERSION_HIDDEN_BY_A_HOLE);
+    append();
+    List<String> records = audit.ask(user -> SimUser.all(user, "/a"));
+    assertThat(records).hasSize(2);
+  }
+
+  @Test
+  void aNewDiskRefusesTheLateOrderOfACopyThatTheLostOneHad() {
+    append();
+    List<CopyReplica> orders = new ArrayList<>();
+    world.lose(
+        (to, message) -> {
+          if (message instanceof CopyReplica order && to.node().equals("s2")) {
+            orders.add(order);
+          }
+          return false;
+        });
+    world.switchOn("s2");
+    world.sim.runUntil(() -> !orders.isEmpty(), LIMIT);
+    world.sim.runFor(Duration.ofSeconds(1));
+    world.lose((to, message) -> message instanceof CopyReplica);
+    SimNode copier = world.sim.node("s2");
+    copier.crash();
+    copier.files().loseAll();
+    copier.restart();
+    world.sim.runFor(Duration.ofSeconds(1));
+
+    Address server = SimulatedNetwork.address("s2", GfsActors.CHUNK_SERVER);
+    GfsWorld.on(client, user -> orders.forEach(order -> user.network().send(server, order)));
+    world.sim.runFor(Duration.ofSeconds(1));
+
+    assertThat(world.watch.reached()).containsExactly(RareCase.LATE_ORDER_TO_COPY_REFUSED);
+    assertThat(FoundReplica.handles(copier.files())).isEmpty();
+  }
+
+  /** Returns the disk, once its chunkserver has given it up. */
+  private SimulatedDisk failTheDiskOfTheOtherReplica() {
     append();
     SimulatedDisk disk =
         world.chunkServers.disks("s4").stream()
@@ -152,7 +202,22 @@ class JudgeCasesTest {
     world.sim.runUntil(
         () -> world.chunkServers.status("s4").disks().stream().anyMatch(one -> one.failed()),
         LIMIT);
-    disk.health = Health.GOOD;
+    return disk;
+  }
+
+  @Test
+  void noLogIsShortenedWhoseOtherReplicaIsOnADeadDisk() {
+    failTheDiskOfTheOtherReplica();
+
+    damage.shortenLogs(world.sim.node("s1"));
+
+    assertThat(world.watch.reached()).containsExactly(RareCase.OTHER_REPLICA_ON_A_DEAD_DISK);
+    assertThat(damage.exercised().byName()).containsEntry("logs shortened", 0L);
+  }
+
+  @Test
+  void noLogIsShortenedWhoseOtherReplicaIsOnADiskThatIsNotTakenBack() {
+    failTheDiskOfTheOtherReplica().health = Health.GOOD;
 
     damage.shortenLogs(world.sim.node("s1"));
 

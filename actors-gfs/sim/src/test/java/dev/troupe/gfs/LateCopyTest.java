@@ -78,7 +78,7 @@ class LateCopyTest {
   }
 
   @Test
-  void aDamagedReplicaIsNotReplacedEvenByTheOrderOfAnOlderMaster() throws IOException {
+  void aDamagedReplicaIsNotReplacedEvenByAnOrderForAnyLife() throws IOException {
     copyAndAppend();
     world.sim.node("n2").crash();
     restart();

@@ -23,7 +23,8 @@ class RareCasesTest {
       long copy = world.nextId();
       world.tell(
           "n2",
-          new CopyReplica(world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0));
+          new CopyReplica(
+              world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0, HANDLE, 0));
       world.sim.runFor(Duration.ofMillis(200));
       world.order("n2", new TakeVersion(world.master, world.nextId(), HANDLE, 3));
       world.grant(3, 100, "n2");
@@ -43,7 +44,7 @@ class RareCasesTest {
       world.begin(1, "n1");
       world.write("n1", 1, world.push(new byte[100], "n1"), 0);
       long id = world.nextId();
-      world.tell("n1", new GfsMessage.CreateReplica(world.master, id, HANDLE, 2));
+      world.tell("n1", new GfsMessage.CreateReplica(world.master, id, HANDLE, 2, 0, false));
       assertThat(world.await(ReplicaDone.class, done -> done.id() == id).refusal())
           .isEqualTo(Refusal.STALE);
     }
@@ -59,7 +60,8 @@ class RareCasesTest {
       long copy = world.nextId();
       world.tell(
           "n2",
-          new CopyReplica(world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0));
+          new CopyReplica(
+              world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0, HANDLE, 0));
       world.sim.runFor(Duration.ofMillis(200));
       world.sim.node("n2").files().lose("copy-" + FoundReplica.data(HANDLE));
 

@@ -10,13 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A chunkserver tells its replicas to a master that asks for parts, and to one that does not. */
+/** A chunkserver tells its replicas to a master that asks for parts. */
 class RegistrationTest {
 
   /** Returns its life. */
   private static long withTenReplicas(ChunkServerSim world) {
     for (long handle = 1; handle <= 10; handle++) {
-      world.order("n1", new GfsMessage.CreateReplica(world.master, world.nextId(), handle, 1));
+      world.order(
+          "n1", new GfsMessage.CreateReplica(world.master, world.nextId(), handle, 1, 0, false));
     }
     long life = world.await(Register.class, part -> true).life();
     world.answers = false;
@@ -46,19 +47,6 @@ class RegistrationTest {
       assertThat(part(world, life, 6, Long.MAX_VALUE)).hasSize(4);
 
       assertThat(world.all(Register.class, part -> part.part() >= 0)).isEmpty();
-    }
-  }
-
-  @Test
-  void aMasterOfTheFormerReleaseGetsAllUnasked() {
-    try (ChunkServerSim world = new ChunkServerSim(2, "n1")) {
-      long life = withTenReplicas(world);
-      world.sim.runFor(Duration.ofSeconds(5));
-      assertThat(world.all(Register.class, part -> part.part() >= 0)).isEmpty();
-
-      world.tell("n1", new Unknown(world.master, life));
-
-      assertThat(world.await(Register.class, Register::last).replicas()).hasSize(10);
     }
   }
 }

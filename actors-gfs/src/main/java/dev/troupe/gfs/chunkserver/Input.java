@@ -3,10 +3,8 @@ package dev.troupe.gfs.chunkserver;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The commands that a chunkserver gets from its node, its network, its disks and its timers. */
-@InternalApi
 public sealed interface Input {
 
   /** Something has come through the network. */

@@ -31,18 +31,13 @@ final class Registering extends State {
   @Override
   void tellMaster() {
     if (dispatcher.reports.offer()) {
-      dispatcher.heartbeat();
+      dispatcher.heartbeat(); // A master that knows this life goes on extending its leases.
     }
   }
 
   @Override
-  void heartbeatAnswered() {
-    dispatcher.reports.heartbeatAnswered();
-  }
-
-  @Override
   Behavior<Input> unknown() {
-    heartbeatAnswered();
+
     return this;
   }
 

@@ -24,9 +24,7 @@ final class ReplicaLimits {
     return Math.min(freeInHeap(), world.disks.freeReplicas());
   }
 
-  /**
-   * A chunkserver with plenty of room says nothing, so a master of release 0.4 hears nothing new.
-   */
+  /** A chunkserver with plenty of room says nothing. */
   void tellIfShort() {
     if (GfsLimits.isShort(world.replicas.size(), free())) {
       world.send(world.master, new ReplicaRoom(world.self.node(), world.life, free(), limit()));

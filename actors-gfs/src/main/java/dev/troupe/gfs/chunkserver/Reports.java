@@ -14,12 +14,6 @@ final class Reports {
   private final World world;
   private int round;
 
-  /** Whether the master has not answered the last offer yet. */
-  private boolean offered;
-
-  /** Until when the master counts as one that asks for parts. */
-  private long asksUntil;
-
   Reports(World world) {
     this.world = world;
   }
@@ -27,60 +21,29 @@ final class Reports {
   /** All is to be told anew. */
   void begin() {
     round++;
-    offered = false;
-    asksUntil = world.now();
   }
 
-  /**
-   * Registers, or offers to.
-   *
-   * @return whether a heartbeat must follow, see {@link #heartbeatAnswered}
-   */
+  /** Registers a few replicas at once. It only offers more, and then returns true. */
   boolean offer() {
-    offered = world.replicas.size() > GfsLimits.FEW_REPLICAS;
-    if (offered) {
-      send(-round, false, List.of());
-    } else {
-      sendUnasked();
+    boolean many = world.replicas.size() > GfsLimits.FEW_REPLICAS;
+    List<ReplicaReport> few = new ArrayList<>();
+    if (!many) {
+      collect(Long.MIN_VALUE, GfsLimits.FEW_REPLICAS, few);
     }
-    return offered;
-  }
-
-  /** A master that answers the heartbeat but not the offer before it is of release 0.2. */
-  void heartbeatAnswered() {
-    if (offered && world.now() - asksUntil >= 0) {
-      sendUnasked();
-    }
-    offered = false;
+    world.send(
+        world.master,
+        new Register(world.self, world.life, world.settings.rack(), many ? -round : 0, !many, few));
+    return many;
   }
 
   void wanted(ReportWanted ask) {
-    if (ask.life() != world.life) {
-      return;
-    }
-    asksUntil = world.now() + 2 * world.settings.heartbeat().toNanos();
-    if (ask.most() > 0) {
+    if (ask.life() == world.life && ask.most() > 0) {
       List<ReplicaReport> part = new ArrayList<>();
       long upTo = collect(ask.after(), Math.min(GfsLimits.REPORT_PART, ask.most()), part);
       world.send(
           ask.master(),
           new Report(world.self.node(), world.life, ask.round(), ask.after(), upTo, part));
     }
-  }
-
-  private void sendUnasked() {
-    long after = Long.MIN_VALUE;
-    for (int number = 0; after != Long.MAX_VALUE; number++) {
-      List<ReplicaReport> part = new ArrayList<>();
-      after = collect(after, GfsLimits.REPORT_PART, part);
-      send(number, after == Long.MAX_VALUE, part);
-    }
-  }
-
-  private void send(int number, boolean last, List<ReplicaReport> part) {
-    world.send(
-        world.master,
-        new Register(world.self, world.life, world.settings.rack(), number, last, part));
   }
 
   /** Returns the last handle of the part, or {@code Long.MAX_VALUE} if none follows. */

@@ -27,10 +27,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Starts a chunkserver's actor: opens its disks, and then lets it register with the master. */
-@InternalApi
 public record Startup(
     ChunkServerSettings settings,
     Network network,

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.ClientSettings;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
@@ -20,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.pattern.StatusReply;
 
 /** Asks a {@link GfsClient} from outside the actors. */
-final class Asks {
+public final class Asks {
   final ActorSystem<?> system;
   final ClientSettings settings;
   private final ActorRef<GfsClient.Command> client;
@@ -32,7 +31,7 @@ final class Asks {
   private volatile boolean ended;
 
   /** Starts the client. */
-  Asks(ActorSystem<?> system, GfsClientWorld world) {
+  public Asks(ActorSystem<?> system, GfsClientWorld world) {
     this.system = system;
     this.callbacks = system.executionContext();
     this.settings = world.settings();
@@ -45,11 +44,11 @@ final class Asks {
     this.longest = settings.timeLimit().multipliedBy(settings.writeWindow() + 2L);
   }
 
-  void tell(GfsClient.Command command) {
+  public void tell(GfsClient.Command command) {
     client.tell(command);
   }
 
-  <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, GfsClient.Command> command) {
+  public <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, GfsClient.Command> command) {
     return plain(AskPattern.askWithStatus(client, command::apply, longest, system.scheduler()));
   }
 
@@ -57,7 +56,7 @@ final class Asks {
    * Asks without an actor and a timer for the answer, which would cost more than a small request.
    * The client answers within its time limit, or has ended.
    */
-  <T> CompletionStage<T> call(
+  public <T> CompletionStage<T> call(
       String path, Function<Consumer<StatusReply<T>>, GfsClient.Command> command) {
     OpenCall<T> call = new OpenCall<>(path);
     calls.add(call);
@@ -111,7 +110,7 @@ final class Asks {
    * The same result, on the system's dispatcher. What Pekko returns is made of a future of Scala,
    * and has each step that follows done elsewhere: with two processors by a new thread each time.
    */
-  <T> CompletionStage<T> plain(CompletionStage<T> stage) {
+  public <T> CompletionStage<T> plain(CompletionStage<T> stage) {
     CompletableFuture<T> result = new CompletableFuture<>();
     stage.whenCompleteAsync(
         (value, failure) -> {

@@ -1,10 +1,8 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
-import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.SharedName;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -24,6 +22,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * that whoever is asked does it once.
  */
 final class Calls {
+
+  /** Begins a client's name. Some masters show packed files only to such a client. */
+  private static final String PREFIX = "gfs-client2-p";
 
   /** One thing that is waited for. */
   interface Call {
@@ -66,14 +67,14 @@ final class Calls {
     String name =
         world.random() instanceof SharedName
             ? SharedName.PREFIX + drawn
-            : Bundles.PACK_CLIENT + drawn.substring(1);
+            : PREFIX + drawn.substring(1);
     this.self =
         world
             .network()
             .register(
                 name,
                 GfsMessage.ToClient.class,
-                context.messageAdapter(GfsMessage.ToClient.class, Commands.Heard::new));
+                context.messageAdapter(GfsMessage.ToClient.class, GfsClient.Heard::new));
   }
 
   /** Where this actor is reached. */
@@ -99,7 +100,7 @@ final class Calls {
 
   private void time(Wait next, Duration left) {
     timed = next;
-    timers.startSingleTimer(Commands.Own.WAIT_OVER, left);
+    timers.startSingleTimer(GfsClient.Own.WAIT_OVER, left);
   }
 
   /**

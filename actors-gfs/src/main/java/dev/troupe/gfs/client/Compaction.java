@@ -1,7 +1,6 @@
 package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.common.PackContent;
@@ -14,7 +13,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * Copies the files of some packs into a new one, and then has the master move them there. A pack
  * that cannot be read stays as it is.
  */
-@InternalApi
 public final class Compaction {
 
   /**
@@ -32,7 +29,7 @@ public final class Compaction {
    * @param onEnd is told in the client's actor whether the new pack could be written and filled
    */
   public record Begin(List<PackContent> packs, int replication, Consumer<Boolean> onEnd)
-      implements GfsClient.Internal {}
+      implements GfsClient.Command {}
 
   /** Files of one pack that are read and moved together, with the offsets of their copies. */
   private record Span(List<PackContent.File> files, List<Integer> offsets) {

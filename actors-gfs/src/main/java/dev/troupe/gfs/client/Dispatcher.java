@@ -2,32 +2,28 @@ package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsClient;
-import dev.troupe.gfs.GfsClient.Append;
-import dev.troupe.gfs.GfsClient.Ask;
-import dev.troupe.gfs.GfsClient.BeginWrite;
-import dev.troupe.gfs.GfsClient.Command;
-import dev.troupe.gfs.GfsClient.EndWrite;
-import dev.troupe.gfs.GfsClient.ForgetWrite;
-import dev.troupe.gfs.GfsClient.ReadPiece;
-import dev.troupe.gfs.GfsClient.Stop;
-import dev.troupe.gfs.GfsClient.WritePiece;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.WriteOptions;
-import dev.troupe.gfs.client.Commands.AppendForCaller;
-import dev.troupe.gfs.client.Commands.AskForCaller;
-import dev.troupe.gfs.client.Commands.AskOwnReplica;
-import dev.troupe.gfs.client.Commands.BeginAppend;
-import dev.troupe.gfs.client.Commands.BeginDraft;
-import dev.troupe.gfs.client.Commands.ForgetPlace;
-import dev.troupe.gfs.client.Commands.Heard;
-import dev.troupe.gfs.client.Commands.Own;
-import dev.troupe.gfs.client.Commands.ReadForCaller;
-import dev.troupe.gfs.client.Commands.Truncate;
+import dev.troupe.gfs.client.GfsClient.Append;
+import dev.troupe.gfs.client.GfsClient.Ask;
+import dev.troupe.gfs.client.GfsClient.AskOwnReplica;
+import dev.troupe.gfs.client.GfsClient.BeginAppend;
+import dev.troupe.gfs.client.GfsClient.BeginDraft;
+import dev.troupe.gfs.client.GfsClient.BeginWrite;
+import dev.troupe.gfs.client.GfsClient.Command;
+import dev.troupe.gfs.client.GfsClient.EndWrite;
+import dev.troupe.gfs.client.GfsClient.ForgetPlace;
+import dev.troupe.gfs.client.GfsClient.ForgetWrite;
+import dev.troupe.gfs.client.GfsClient.Heard;
+import dev.troupe.gfs.client.GfsClient.Own;
+import dev.troupe.gfs.client.GfsClient.ReadPiece;
+import dev.troupe.gfs.client.GfsClient.Stop;
+import dev.troupe.gfs.client.GfsClient.Truncate;
+import dev.troupe.gfs.client.GfsClient.WritePiece;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import java.util.LinkedHashMap;
@@ -42,13 +38,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.util.ByteString;
 
 /** Hands each command of a {@link GfsClient} to the part that reads, writes or asks the master. */
-@InternalApi
-public final class Dispatcher {
+final class Dispatcher {
 
   private final GfsClientWorld world;
   private final Calls calls;
@@ -61,7 +55,7 @@ public final class Dispatcher {
   private final Map<Long, FileWrite> writes = new LinkedHashMap<>();
   private final Map<String, RecordAppender> appenders = new LinkedHashMap<>();
 
-  public Dispatcher(
+  Dispatcher(
       GfsClientWorld world,
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
@@ -76,17 +70,14 @@ public final class Dispatcher {
     this.packs = new PackWriter(sessions);
   }
 
-  public Receive<Command> receive() {
+  Receive<Command> receive() {
     return ReceiveBuilder.<Command>create()
         .onMessage(Heard.class, this::onHeard)
         .onMessage(Own.class, this::onOwn)
-        .onMessage(AskForCaller.class, it -> onAsk(it.path(), it.request(), it.replyTo()))
-        .onMessage(ReadForCaller.class, it -> onRead(it.piece(), it.replyTo()))
-        .onMessage(ReadPiece.class, this::onReadPiece)
+        .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()))
+        .onMessage(ReadPiece.class, it -> onRead(it.piece(), it.replyTo()))
         .onMessage(WritePiece.class, this::onWritePiece)
-        .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
-        .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
-        .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()::tell))
+        .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
         .onMessage(ForgetPlace.class, this::onForgetPlace)
         .onMessage(AskOwnReplica.class, this::onAskOwnReplica)
         .onMessage(BeginWrite.class, this::onBeginWrite)
@@ -105,7 +96,7 @@ public final class Dispatcher {
     if (heard.message() instanceof Answer answer) {
       calls.hear(answer);
     } else if (heard.message() instanceof GfsMessage.Answers bundle) {
-      master.takesBundles();
+
       bundle.all().forEach(calls::hear);
     } else if (heard.message() instanceof GfsMessage.Pushed pushed) {
       data.pushed(pushed);
@@ -140,13 +131,6 @@ public final class Dispatcher {
         },
         failure -> replyTo.accept(StatusReply.error(failure)));
     return Behaviors.same();
-  }
-
-  private Behavior<Command> onReadPiece(ReadPiece piece) {
-    ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(piece.fileId(), piece.chunk());
-    return onRead(
-        new ReadPieces.Piece(piece.path(), chunk, piece.offset(), piece.most(), piece.whole()),
-        piece.replyTo()::tell);
   }
 
   private Behavior<Command> onRead(

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.ChunkPlace;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage.Answer;
@@ -106,7 +105,7 @@ final class LocalReads {
     underWay.incrementAndGet();
     blocking.execute(
         () -> {
-          self.tell(new Commands.Heard(answer(id, replica, piece)));
+          self.tell(new GfsClient.Heard(answer(id, replica, piece)));
           underWay.decrementAndGet();
         });
   }

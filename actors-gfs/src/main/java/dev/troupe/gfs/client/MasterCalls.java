@@ -2,15 +2,14 @@ package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsActors;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Refusal;
-import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
@@ -43,9 +42,6 @@ final class MasterCalls {
   private Address address;
 
   private int nextNode;
-
-  /** Whether the master has sent one of the {@link Bundles}, and has not been silent since. */
-  private boolean bundles;
 
   MasterCalls(
       GfsClientWorld world, Calls calls, ActorRef<GfsClient.Command> client, Unpacker unpacker) {
@@ -90,25 +86,28 @@ final class MasterCalls {
     Question question =
         new Question(id, path, beganNanos, request.apply(calls.self(), id), onAnswer, onFailure);
     open.put(id, question);
-    if (!bundles || address == null) {
+    if (address == null) {
       question.send();
       return;
     }
     if (waiting.isEmpty()) {
-      client.tell(Commands.Own.SEND);
+      client.tell(GfsClient.Own.SEND);
     }
     waiting.add(question.request);
     question.await();
-  }
-
-  void takesBundles() {
-    bundles = true;
+    if (waiting.size() == GfsLimits.MAX_BUNDLE) {
+      sendWaiting();
+    }
   }
 
   /** A request that is repeated goes alone, so one that cannot be sent holds up no other twice. */
   void sendWaiting() {
-    Bundles.ofRequests(waiting, message -> world.network().send(address, message));
-    waiting.clear();
+    if (!waiting.isEmpty()) {
+      world
+          .network()
+          .send(address, waiting.size() == 1 ? waiting.get(0) : new GfsMessage.Requests(waiting));
+      waiting.clear();
+    }
   }
 
   /** Somebody has said where the master is: it is asked at once what nobody has answered. */
@@ -228,7 +227,7 @@ final class MasterCalls {
       }
       if (address != null && !heard) {
         // It may be on another node now.
-        bundles = false;
+
         find();
       }
       heard = false;

@@ -95,7 +95,7 @@ final class PackWriter {
       return;
     }
     if (terms == null) {
-      // An earlier master would drop a request for a pack without a word.
+      // The answer has the master's terms of packing.
       ask((self, id) -> new GfsMessage.Stat(self, id, "/", false, false, true), this::told);
       return;
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /** In which pieces a part of a file is read. */
-final class ReadRules {
+public final class ReadRules {
 
   /** One message's worth of one chunk. */
   record Piece(int chunk, long offset, int most) {}
@@ -55,7 +55,7 @@ final class ReadRules {
   }
 
   /** Where the file's bytes begin in the chunk. */
-  static long start(ChunkPlace place) {
+  public static long start(ChunkPlace place) {
     return place.packed() == null ? 0 : place.packed().offset();
   }
 
@@ -67,14 +67,14 @@ final class ReadRules {
   }
 
   /** The nodes with a good replica, sorted. */
-  static List<String> holders(ChunkPlace place) {
+  public static List<String> holders(ChunkPlace place) {
     return place.lost()
         ? List.of()
         : place.replicas().stream().map(Address::node).sorted().toList();
   }
 
   /** Guesses wrong once the chunk's replicas have changed, which costs a read from the disk. */
-  static List<String> holdersPrimaryFirst(ChunkPlace place) {
+  public static List<String> holdersPrimaryFirst(ChunkPlace place) {
     List<String> nodes = new ArrayList<>(holders(place));
     if (!nodes.isEmpty()) {
       Collections.rotate(nodes, -Lease.primaryRank(place.handle(), place.version(), nodes.size()));

@@ -23,15 +23,15 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** The calls of {@link Gfs} that read files, in pieces of which a few are under way. */
-final class Reads {
+public final class Reads {
   private final Asks client;
 
-  Reads(Asks client) {
+  public Reads(Asks client) {
     this.client = client;
   }
 
   /** How many bytes a chunk has; the master does not know it of one that records go into. */
-  CompletionStage<Long> end(String path, FileStatus file, int chunk) {
+  public CompletionStage<Long> end(String path, FileStatus file, int chunk) {
     long known = Math.min(file.chunkSize(), file.length() - chunk * file.chunkSize());
     if (file.kind() == FileKind.PLAIN || known == file.chunkSize()) {
       return CompletableFuture.completedFuture(known);
@@ -40,7 +40,7 @@ final class Reads {
         .thenApply(GfsMessage.Bytes::length);
   }
 
-  CompletionStage<FileStatus> statById(String path, long fileId) {
+  public CompletionStage<FileStatus> statById(String path, long fileId) {
     return askMaster(path, (self, id) -> new GfsMessage.Locate(self, id, fileId, 0, 1))
         .thenApply(answer -> ((GfsMessage.Places) answer).file())
         .thenApply(
@@ -58,7 +58,7 @@ final class Reads {
                     file.originId()));
   }
 
-  CompletionStage<Long> committedLength(FileStatus file) {
+  public CompletionStage<Long> committedLength(FileStatus file) {
     int last = file.chunks() - 1;
     return last < 0
         ? CompletableFuture.completedFuture(0L)
@@ -69,7 +69,7 @@ final class Reads {
   private CompletionStage<Long> committed(String path, FileStatus file, int chunk) {
     if (file.length() >= (chunk + 1L) * file.chunkSize()) {
       // A replica of an older version may be full too, with padding in the place of records (§4.5).
-      client.tell(new Commands.ForgetPlace(new ReadPlaces.Chunk(file.fileId(), chunk)));
+      client.tell(new GfsClient.ForgetPlace(new ReadPlaces.Chunk(file.fileId(), chunk)));
       return end(path, file, chunk);
     }
     BiFunction<Address, Long, GfsMessage.MasterRequest> request =
@@ -95,14 +95,14 @@ final class Reads {
     ReadPieces.Piece wanted =
         new ReadPieces.Piece(
             path, chunk, piece.offset(), piece.most(), whole, scan, file.modifiedMillis());
-    return client.call(path, replyTo -> new Commands.ReadForCaller(wanted, replyTo));
+    return client.call(path, replyTo -> new GfsClient.ReadPiece(wanted, replyTo));
   }
 
-  Source<ByteString, NotUsed> read(String path, long offset, long length) {
+  public Source<ByteString, NotUsed> read(String path, long offset, long length) {
     return read(path, opened(path, FileKind.PLAIN), offset, length);
   }
 
-  Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
+  public Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
     return file.kind() == FileKind.PLAIN
         ? read(file.path(), Source.single(file), offset, length)
         : Source.failed(Rules.notOfKind(file.path(), file.kind()));
@@ -141,7 +141,7 @@ final class Reads {
         .thenApply(read -> ByteString.fromArrayUnsafe(read.bytes()));
   }
 
-  CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
+  public CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
     if (file.kind() != FileKind.PLAIN) {
       return CompletableFuture.failedFuture(Rules.notOfKind(file.path(), file.kind()));
     }
@@ -161,7 +161,7 @@ final class Reads {
     return read;
   }
 
-  CompletionStage<Done> scan(
+  public CompletionStage<Done> scan(
       FileStatus file, long offset, long length, Consumer<ByteBuffer> reader) {
     if (file.kind() != FileKind.PLAIN) {
       return CompletableFuture.failedFuture(Rules.notOfKind(file.path(), file.kind()));
@@ -212,7 +212,7 @@ final class Reads {
             .run(client.system));
   }
 
-  CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
+  public CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
     long length = Math.min(file.chunkSize(), file.length() - chunk * file.chunkSize());
     return askMaster(
             file.path(), (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1))
@@ -223,18 +223,18 @@ final class Reads {
                   ? CompletableFuture.completedStage(Optional.empty())
                   : client.call(
                       file.path(),
-                      replyTo -> new Commands.AskOwnReplica(found.get(0), length, replyTo));
+                      replyTo -> new GfsClient.AskOwnReplica(found.get(0), length, replyTo));
             });
   }
 
   private CompletionStage<GfsMessage.Answer> askMaster(
       String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
-    return client.call(path, replyTo -> new Commands.AskForCaller(path, request, replyTo));
+    return client.call(path, replyTo -> new GfsClient.Ask(path, request, replyTo));
   }
 
   private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {
     return Source.completionStage(
-            askMaster(path, (self, id) -> new GfsMessage.Stat(self, id, path, true)))
+            askMaster(path, (self, id) -> new GfsMessage.Stat(self, id, path, true, false, false)))
         .map(
             answer -> {
               FileStatus file =
@@ -255,12 +255,12 @@ final class Reads {
         .map(GfsMessage.Bytes::bytes);
   }
 
-  CompletionStage<ByteString> whole(Source<ByteString, NotUsed> bytes) {
+  public CompletionStage<ByteString> whole(Source<ByteString, NotUsed> bytes) {
     return client.plain(
         bytes.runFold(ByteString.emptyByteString(), ByteString::concat, client.system));
   }
 
-  Source<ByteString, NotUsed> records(String path) {
+  public Source<ByteString, NotUsed> records(String path) {
     return opened(path, FileKind.RECORDS)
         .flatMapConcat(
             file ->
@@ -268,12 +268,12 @@ final class Reads {
                     .flatMapConcat(chunk -> records(path, file, chunk, Long.MAX_VALUE)));
   }
 
-  Source<ByteString, NotUsed> records(String path, int chunk) {
+  public Source<ByteString, NotUsed> records(String path, int chunk) {
     return opened(path, FileKind.RECORDS)
         .flatMapConcat(file -> records(path, file, chunk, Long.MAX_VALUE));
   }
 
-  Source<ByteString, NotUsed> records(FileStatus file, int chunk, long end) {
+  public Source<ByteString, NotUsed> records(FileStatus file, int chunk, long end) {
     return file.kind() == FileKind.RECORDS
         ? records(file.path(), file, chunk, end)
         : Source.failed(Rules.notOfKind(file.path(), file.kind()));

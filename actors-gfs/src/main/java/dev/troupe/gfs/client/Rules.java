@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Decides which refusals a client retries, and in which order it tries replicas. */
-final class Rules {
+public final class Rules {
 
   private Rules() {}
 
@@ -41,7 +41,7 @@ final class Rules {
   }
 
   /** The path stands for something else than what is to be read. */
-  static GfsException notOfKind(String path, FileKind kind) {
+  public static GfsException notOfKind(String path, FileKind kind) {
     return switch (kind) {
       case FOLDER -> new GfsException(Refusal.IS_A_FOLDER, path, "is a folder");
       case PLAIN ->

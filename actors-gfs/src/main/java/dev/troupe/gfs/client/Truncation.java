@@ -10,7 +10,7 @@ import org.apache.pekko.pattern.StatusReply;
  * Shortens a plain file: a draft with the bytes that stay takes its place. Where they end inside a
  * chunk, the draft gets a shorter copy of it, since snapshots and readers may still use the chunk.
  */
-record Truncation(MasterCalls master, Commands.Truncate ask) {
+record Truncation(MasterCalls master, GfsClient.Truncate ask) {
 
   void begin() {
     if (ask.length() < 0) {
@@ -32,7 +32,8 @@ record Truncation(MasterCalls master, Commands.Truncate ask) {
     // The master copies the chunk before it grants a lease.
     master.ask(
         ask.path(),
-        (self, id) -> new GfsMessage.AskLease(self, id, draft.fileId(), draft.chunks() - 1, 0),
+        (self, id) ->
+            new GfsMessage.AskLease(self, id, draft.fileId(), draft.chunks() - 1, 0, null),
         leased -> publish(draft),
         why -> giveUp(draft, why));
   }

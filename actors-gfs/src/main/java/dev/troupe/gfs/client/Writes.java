@@ -2,7 +2,6 @@ package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.PieceSize;
 import dev.troupe.gfs.WriteOptions;
@@ -19,15 +18,15 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 
 /** The sinks of {@link Gfs}: each is one {@link WriteSession}, with a window of pieces. */
-final class Writes implements ObjectClient.Calls {
+public final class Writes implements ObjectClient.Calls {
   private final Asks client;
   private final AtomicLong sessions = new AtomicLong();
 
-  Writes(Asks client) {
+  public Writes(Asks client) {
     this.client = client;
   }
 
-  Sink<ByteString, CompletionStage<FileStatus>> sink(LongFunction<GfsClient.Command> begin) {
+  public Sink<ByteString, CompletionStage<FileStatus>> sink(LongFunction<GfsClient.Command> begin) {
     return Sink.fromMaterializer(
             (materializer, attributes) -> {
               long session = sessions.incrementAndGet();
@@ -47,7 +46,7 @@ final class Writes implements ObjectClient.Calls {
   @Override
   public CompletionStage<GfsMessage.Answer> ask(
       String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
-    return client.call(path, replyTo -> new Commands.AskForCaller(path, request, replyTo));
+    return client.call(path, replyTo -> new GfsClient.Ask(path, request, replyTo));
   }
 
   /** Only the part of an upload names a chunk size, and a join needs its chunk. */
@@ -55,7 +54,7 @@ final class Writes implements ObjectClient.Calls {
   public Sink<ByteString, CompletionStage<FileStatus>> draft(String path, long chunkSize) {
     return sink(
         session ->
-            new Commands.BeginDraft(
+            new GfsClient.BeginDraft(
                 session, path, WriteOptions.replace().withChunkSize(chunkSize), chunkSize == 0));
   }
 
@@ -64,9 +63,9 @@ final class Writes implements ObjectClient.Calls {
     return draft(path, piece, WriteOptions.replace());
   }
 
-  CompletionStage<FileStatus> draft(String path, byte[] piece, WriteOptions options) {
+  public CompletionStage<FileStatus> draft(String path, byte[] piece, WriteOptions options) {
     long session = sessions.incrementAndGet();
-    client.tell(new Commands.BeginDraft(session, path, options, true));
+    client.tell(new GfsClient.BeginDraft(session, path, options, true));
     // The end waits for the piece, and fails with it.
     client.tell(new GfsClient.WritePiece(session, piece, client.system.ignoreRef()));
     return publish(session, CompletableFuture.completedFuture(Done.getInstance()));

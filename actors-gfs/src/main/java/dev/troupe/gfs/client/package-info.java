@@ -1,5 +1,5 @@
 /**
- * The parts of {@link dev.troupe.gfs.GfsClient}. Read {@code ConnectedGfs} and {@code Dispatcher},
- * then {@code ReadPieces}, {@code WriteSession} and {@code RecordAppender}.
+ * The parts of {@link dev.troupe.gfs.client.GfsClient}. Read {@code Dispatcher}, then {@code
+ * ReadPieces}, {@code WriteSession} and {@code RecordAppender}.
  */
 package dev.troupe.gfs.client;

@@ -3,7 +3,6 @@ package dev.troupe.gfs.common;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A file as it is stored. What neighbours have in common comes first, since a page stores that
@@ -17,7 +16,6 @@ import org.apache.pekko.annotation.InternalApi;
  *     chunks
  * @param packOffset of a packed file, which has no chunks
  */
-@InternalApi
 public record FileRow(
     long id,
     FileKind kind,
@@ -64,7 +62,7 @@ public record FileRow(
     return in.isAtEnd() ? row : row.inPack(id + in.signed(), in.count());
   }
 
-  /** The pack comes last, where the clients of earlier releases pass over it in a listing. */
+  /** The pack comes last, and only a packed file has it. */
   public byte[] pack() {
     Packer out = new Packer(64).number(kind == FileKind.PLAIN ? 0 : 1);
     pack(out.number(chunkSize).number(replication).number(origin), attributes)

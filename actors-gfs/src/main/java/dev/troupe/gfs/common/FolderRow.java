@@ -4,7 +4,6 @@ import dev.troupe.gfs.ContentSummary;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A folder as it is stored. Checkpoints hold these bytes. No event names a folder's id, so two
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param below all that is in it, at any depth
  * @param longest no path below it has more bytes behind its own; deletions do not lower it
  */
-@InternalApi
 public record FolderRow(
     long id,
     FileAttributes attributes,

@@ -10,10 +10,8 @@ import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The audit log's lines for the changes of GFS that do away with folders, or set quotas. */
-@InternalApi
 public final class GfsAudit {
   private static final String SYSTEM = "gfs";
 

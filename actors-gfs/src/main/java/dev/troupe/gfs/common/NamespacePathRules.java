@@ -1,10 +1,8 @@
 package dev.troupe.gfs.common;
 
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Checks and normalizes paths. */
-@InternalApi
 public final class NamespacePathRules {
 
   /** Bytes of UTF-8 in a part of a path; what file systems usually take. */

@@ -1,14 +1,12 @@
 package dev.troupe.gfs.common;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Files that a compaction takes out of one pack.
  *
  * @param files by offset; several may share a range
  */
-@InternalApi
 public record PackContent(long packId, List<File> files) {
 
   /** A file, and where its bytes are. */

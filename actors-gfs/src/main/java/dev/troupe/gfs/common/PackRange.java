@@ -6,10 +6,8 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The bytes of a small file in a pack. They never change. */
-@InternalApi
 public record PackRange(long packId, int offset, int length) implements KryoMessage {
 
   /** The largest file that any setting lets into a pack. */

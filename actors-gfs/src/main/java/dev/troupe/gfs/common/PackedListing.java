@@ -1,9 +1,9 @@
 package dev.troupe.gfs.common;
 
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.GfsMessage;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Some children of a folder as the rows that the master stores. It only copies them, and the client
@@ -11,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <p>The folder's path comes first. Each child is its id, negative for a folder, and its row.
  */
-@InternalApi
 public final class PackedListing {
 
   /** About what a child takes. */
@@ -29,7 +28,14 @@ public final class PackedListing {
     out.number(row.length).copy(row, 0, row.length);
   }
 
-  public static List<FileStatus> unpack(byte[] packed) {
+  /** Reads either answer to a {@code ListFolder}. */
+  public static GfsMessage.Listing of(GfsMessage.Answer answer) {
+    return answer instanceof GfsMessage.Rows rows
+        ? new GfsMessage.Listing(rows.id(), unpack(rows.files()), rows.more())
+        : (GfsMessage.Listing) answer;
+  }
+
+  private static List<FileStatus> unpack(byte[] packed) {
     Unpacker in = new Unpacker(packed);
     String above = in.text() + "/";
     List<FileStatus> all = new ArrayList<>();

@@ -1,10 +1,8 @@
 package dev.troupe.gfs.common;
 
 import java.util.Arrays;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes the rows of a {@code PackedTable}, which {@link Unpacker} reads. */
-@InternalApi
 public final class Packer {
   private byte[] bytes;
   private int length;

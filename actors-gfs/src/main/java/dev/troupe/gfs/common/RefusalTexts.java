@@ -1,16 +1,11 @@
 package dev.troupe.gfs.common;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The texts of refusals that both the master and its clients know. */
-@InternalApi
 public final class RefusalTexts {
 
-  /**
-   * Begins the text of a {@code NO_ROOM} for which no writer should wait. Earlier releases read no
-   * further component of a refusal, and no further kind.
-   */
+  /** Begins the text of a {@code NO_ROOM} for which no writer should wait. */
   public static final String FULL = "GFS is full: ";
 
   /** Begins the text of a {@code NO_ROOM} in the same way; the quota's path follows. */
@@ -18,9 +13,6 @@ public final class RefusalTexts {
 
   /** The same for the limit on files and folders. */
   public static final String FILE_QUOTA = "quota exceeded: the file quota of ";
-
-  public static final String NO_QUOTAS_YET =
-      "quotas need all nodes to run this version of Troupe; start or upgrade the others";
 
   public static final String ANOTHER_WRITER = "the file has another writer";
 

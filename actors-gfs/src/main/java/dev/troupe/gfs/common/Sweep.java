@@ -3,10 +3,8 @@ package dev.troupe.gfs.common;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Goes through a large map a part at a time, again and again. */
-@InternalApi
 public final class Sweep {
 
   private final int most;

@@ -1,10 +1,8 @@
 package dev.troupe.gfs.common;
 
 import java.nio.charset.StandardCharsets;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads what a {@link Packer} has written. */
-@InternalApi
 public final class Unpacker {
   private final byte[] bytes;
   private int at;

@@ -1,10 +1,10 @@
 package dev.troupe.gfs.compaction;
 
 import dev.troupe.gfs.ClientSettings;
-import dev.troupe.gfs.GfsClient;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.client.Compaction;
+import dev.troupe.gfs.client.GfsClient;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Metadata;
@@ -23,14 +23,12 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs one compaction at a time beside the master, whose immutable states it is shown. A client of
  * its own copies the bytes. Nothing is lost if it ends halfway, as each file is in one pack or the
  * other.
  */
-@InternalApi
 public final class Compactor extends AbstractBehavior<Compactor.Command> {
 
   /** Its messages. */

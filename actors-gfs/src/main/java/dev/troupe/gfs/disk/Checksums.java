@@ -2,8 +2,10 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.Hashes;
+import org.apache.pekko.annotation.InternalApi;
 
 /** CRC-32C, and how two of them become that of both parts together without reading the bytes. */
+@InternalApi
 public final class Checksums {
   /** The polynomial with its highest power in the lowest bit, as all numbers here. */
   private static final int POLYNOMIAL = 0x82F63B78;

@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** All replicas on one disk of a chunkserver. Every method blocks, unless it says otherwise. */
+@InternalApi
 public final class ChunkStore implements AutoCloseable {
   /** The most bytes that are appended to a replica at once. */
   public static final int BATCH = 8 << 20;
@@ -48,7 +49,6 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /** A store with a journal. Open it first, and call {@link #checkpoint} regularly. */
-  @InternalApi
   public ChunkStore(ChunkFiles files, boolean sync, JournalLimits limits) {
     this(files, sync, limits, false);
   }
@@ -58,7 +58,6 @@ public final class ChunkStore implements AutoCloseable {
    *
    * @param direct whether large appends that are synced pass the page cache by
    */
-  @InternalApi
   public ChunkStore(ChunkFiles files, boolean sync, JournalLimits limits, boolean direct) {
     this.files = files;
     this.direct = direct;
@@ -151,7 +150,6 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /** Adopts a copy of a chunk that has no replica here, so that a failure need leave no files. */
-  @InternalApi
   public StoredReplica adoptAsFirst(StoredReplica copy, long version) throws IOException {
     try {
       return adopt(copy, version);
@@ -229,7 +227,6 @@ public final class ChunkStore implements AutoCloseable {
    *
    * @param nanos the monotonic time
    */
-  @InternalApi
   public void checkpoint(long nanos) throws IOException {
     failedCopies.deleteAll();
     failedReplicas.deleteAll();
@@ -237,19 +234,16 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /** Whether {@link #checkpoint} has work, now or later; does not block. */
-  @InternalApi
   public boolean needsCheckpoints() {
     return journal.bytes() > 0 || !failedReplicas.isEmpty() || !failedCopies.isEmpty();
   }
 
   /** The size of the journal; does not block. */
-  @InternalApi
   public long journalBytes() {
     return journal.bytes();
   }
 
   /** Gives the handles of replicas that were found damaged since the last call; does not block. */
-  @InternalApi
   public void takeDamaged(LongConsumer each) {
     for (Long handle = newlyDamaged.poll(); handle != null; handle = newlyDamaged.poll()) {
       each.accept(handle);
@@ -268,7 +262,6 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /** Fails if the disk is read-only or fails to write, but not if it is only full. */
-  @InternalApi
   public void checkWriting() throws IOException {
     try {
       files.create(PROBE);
@@ -288,13 +281,11 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /** For how many more replicas the disk has inodes. */
-  @InternalApi
   public long freeReplicas() {
     return Math.max(0, files.freeFiles()) / FILES_OF_A_REPLICA;
   }
 
   /** Asks anew for each replica, since other writers can take many inodes within a heartbeat. */
-  @InternalApi
   public void requireInodes() throws IOException {
     if (freeReplicas() == 0) {
       throw new IOException("No space left on device: the disk is short of inodes");

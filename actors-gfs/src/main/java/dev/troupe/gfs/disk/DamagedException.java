@@ -2,8 +2,10 @@ package dev.troupe.gfs.disk;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Bytes on the disk are not those that were written, are gone, or cannot be read (§5.2). */
+@InternalApi
 public final class DamagedException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -2,6 +2,7 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Bytes to be appended, with their checksums.
@@ -9,6 +10,7 @@ import java.util.Arrays;
  * @param bytes the first {@code count} of which count
  * @param sums CRC-32C of each block of {@link GfsLimits#BLOCK}, counted from the first byte
  */
+@InternalApi
 public record Piece(byte[] bytes, int count, int[] sums) {
   private static final byte[] ZEROS = new byte[GfsLimits.PIECE];
 

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread at a time may change a replica; any number may read meanwhile.
  */
+@InternalApi
 public final class StoredReplica {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoredReplica.class);
 
@@ -91,7 +92,6 @@ public final class StoredReplica {
   }
 
   /** The same; if {@code cached}, even a large append goes through the page cache. */
-  @InternalApi
   public void append(List<Piece> pieces, boolean cached) throws IOException {
     change(changes -> changes.append(pieces, cached));
   }
@@ -123,7 +123,6 @@ public final class StoredReplica {
    * @return null if {@link #read} must serve it: the replica is damaged, or no block is asked for
    *     whole
    */
-  @InternalApi
   public Unverified readUnverified(long offset, int most) throws IOException {
     return damage() == null ? noting(() -> files.readUnverified(offset, most)) : null;
   }
@@ -134,7 +133,6 @@ public final class StoredReplica {
    * @param end of the bytes that the reader wants
    * @return null if {@link #read} must serve it: the replica is damaged, torn or too short
    */
-  @InternalApi
   public LocalReplica forLocalReader(long end) throws IOException {
     Path folder = files.store.files.path().orElse(null);
     if (folder == null || damage() != null || isTorn() || length() < end) {
@@ -185,7 +183,6 @@ public final class StoredReplica {
    *
    * @throws DamagedException if it is not what was written
    */
-  @InternalApi
   public void verifyLog() throws IOException {
     noting(files::readLog);
   }

@@ -39,7 +39,6 @@ import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.net.Address;
 import dev.troupe.net.audit.Audit;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The master once it has recovered. It has all that a crash makes the master forget: who the
@@ -47,7 +46,6 @@ import org.apache.pekko.annotation.InternalApi;
  * part for its conversation: {@link LeaseRequests} for a write, {@link NamespaceChanges} for a
  * change of names, {@link RequestRouter} for a lookup, and {@link ChunkServerMessages}.
  */
-@InternalApi
 public final class ActiveMaster {
 
   private final GfsSettings settings;

@@ -32,13 +32,11 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The master's mailbox: it gathers the messages that come while the master is busy, so that one
  * sync serves many, refuses what is too much, and starts the master again when it has failed.
  */
-@InternalApi
 public final class BatchQueue extends AbstractBehavior<MasterCommand> {
 
   /**
@@ -46,20 +44,10 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
    *
    * @param status null if it is about the same as before
    */
-  public record Ready(MasterStatus status, LogPosition position) implements MasterCommand {}
+  record Ready(MasterStatus status, LogPosition position) implements MasterCommand {}
 
   /** The master has saved a snapshot, at which a replay can begin. */
-  public record Marked(LogPosition position) implements MasterCommand {}
-
-  /** Starts the master as a child that the queue watches. */
-  public interface Starter {
-    Life start(Setup setup, ActorContext<MasterCommand> queue, Address self, LogPosition position);
-  }
-
-  /** The master, from one start until it fails. */
-  public interface Life {
-    void take(List<ToMaster> batch, boolean tick);
-  }
+  record Marked(LogPosition position) implements MasterCommand {}
 
   private enum Tick implements MasterCommand {
     INSTANCE
@@ -76,7 +64,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   private final GfsSettings settings;
   private final Network network;
   private final ActorRef<Standby.Command> standby;
-  private final Starter starter;
+
   private final ActorRef<Object> checkpoints;
   private final TimerScheduler<MasterCommand> timers;
   private final Address self;
@@ -85,7 +73,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
   private final ArrayDeque<ToMaster> news = new ArrayDeque<>();
 
   private final ArrayDeque<MasterRequest> requests = new ArrayDeque<>();
-  private Life master;
+  private ActorRef<MasterActor.Batch> master;
 
   /** Null until there is a pack. */
   private ActorRef<Compactor.Command> compactor;
@@ -101,14 +89,13 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
       ActorContext<MasterCommand> context,
       TimerScheduler<MasterCommand> timers,
       Setup setup,
-      ActorRef<Standby.Command> standby,
-      Starter starter) {
+      ActorRef<Standby.Command> standby) {
     super(context);
     this.setup = setup;
     this.settings = setup.settings();
     this.network = setup.network();
     this.standby = standby;
-    this.starter = starter;
+
     this.timers = timers;
     this.checkpoints = context.spawn(CheckpointWriter.create(settings), "checkpoints");
     this.self =
@@ -118,16 +105,22 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
     standby.tell(new Standby.TakeOver(context.getSelf()));
   }
 
-  public static Behavior<MasterCommand> create(
-      Setup setup, ActorRef<Standby.Command> standby, Starter starter) {
+  public static Behavior<MasterCommand> create(Setup setup, ActorRef<Standby.Command> standby) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new BatchQueue(context, timers, setup, standby, starter)));
+        context -> Behaviors.withTimers(timers -> new BatchQueue(context, timers, setup, standby)));
+  }
+
+  /** For a master whose node has no standby that outlives it. */
+  public static Behavior<MasterCommand> withOwnStandby(
+      Setup setup, Behavior<Standby.Command> standby) {
+    return Behaviors.setup(context -> create(setup, context.spawn(standby, "standby")));
   }
 
   private Behavior<MasterCommand> onCaughtUp(CaughtUp read) {
-    master = starter.start(setup, getContext(), self, read.position());
+    ActorContext<MasterCommand> context = getContext();
+    master =
+        context.spawnAnonymous(MasterActor.create(setup, self, context.getSelf(), read.position()));
+    context.watch(master);
     return this;
   }
 
@@ -215,7 +208,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
     List<ToMaster> batch = new ArrayList<>();
     move(news, batch);
     move(requests, batch);
-    master.take(batch, tick);
+    master.tell(new MasterActor.Batch(batch, tick));
     tick = false;
     ready = false;
   }

@@ -108,8 +108,8 @@ final class CopyOnWrite {
     long handle = turn.state().nextHandle();
     turn.record(new GfsEvent.DraftOpened(draftId, file.chunkSize(), file.replication()));
     turn.record(new GfsEvent.ChunkAdded(draftId, handle));
-    // Older clients tell a late answer about a chunk by its version alone.
-    turn.record(new GfsEvent.VersionRaised(handle, source.raised() + 1));
+    // The copy's versions go on above those of its source.
+    turn.record(new GfsEvent.VersionRaised(handle, source.raised() + 1, List.of()));
     List<String> nodes = makers.stream().map(Server::node).sorted().toList();
     Copy copy =
         new Copy(

@@ -23,10 +23,8 @@ import dev.troupe.gfs.protocol.OperatorMessage.Checked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One step of {@link Gfs#check}: compares what files need with what chunkservers have reported. */
-@InternalApi
 public final class FileCheck {
 
   /** Files and chunks in one step, together: clients wait some milliseconds for it. */

@@ -12,10 +12,8 @@ import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The audit log's lines for the changes that clients of the data port ask of the master. */
-@InternalApi
 public record MasterAudit(Audit audit) {
 
   /** Takes a request that is carried out, with the namespace before it and its answer. */

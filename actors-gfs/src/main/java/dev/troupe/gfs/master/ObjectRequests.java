@@ -61,7 +61,7 @@ record ObjectRequests(GfsSettings settings, Servers servers, Locations locations
     FileStatus file = names.status(id, ask.key().path());
     List<ChunkPlace> places =
         file.kind() == FileKind.PLAIN
-            ? PlaceLookup.firstPlaces(turn, servers, locations, ask.replyTo(), id)
+            ? PlaceLookup.firstPlaces(turn, servers, locations, id)
             : List.of();
     return new ObjectFound(ask.id(), file, names.metadata(id), places);
   }

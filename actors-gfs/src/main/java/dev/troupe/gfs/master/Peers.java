@@ -1,20 +1,12 @@
 package dev.troupe.gfs.master;
 
 import java.util.List;
-import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells the master about the other nodes of its cluster. No call blocks. */
-@InternalApi
 public interface Peers {
 
   /** Without a cluster that could tell more. */
   Peers NONE = new Peers() {};
-
-  /** Why the cluster version allows no quota yet. */
-  default Optional<String> refusalOfQuotas() {
-    return Optional.empty();
-  }
 
   /** The lowest {@code troupe.gfs.master.files} that a voter has told of. */
   default int mostFiles() {

@@ -18,7 +18,6 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
-import dev.troupe.gfs.master.packs.PackRules;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
@@ -45,22 +44,12 @@ final class PlaceLookup {
       return answer;
     }
     return new Places(
-        ask.id(),
-        status.file(),
-        firstPlaces(turn, servers, locations, ask.replyTo(), status.file().fileId()));
+        ask.id(), status.file(), firstPlaces(turn, servers, locations, status.file().fileId()));
   }
 
-  /** None for a client that cannot read the file; {@link #locate} then tells it why. */
   static List<ChunkPlace> firstPlaces(
-      Turn turn, Servers servers, Locations locations, Address client, long fileId) {
-    FileEntry file = turn.state().names().file(fileId);
-    return mayRead(client, file)
-        ? places(turn, servers, locations, file, 0, FIRST_PLACES)
-        : List.of();
-  }
-
-  private static boolean mayRead(Address client, FileEntry file) {
-    return !file.isPacked() || PackRules.isKnownTo(client);
+      Turn turn, Servers servers, Locations locations, long fileId) {
+    return places(turn, servers, locations, turn.state().names().file(fileId), 0, FIRST_PLACES);
   }
 
   /** A deleted file is still found until it is forgotten, by those who were reading it. */
@@ -73,9 +62,7 @@ final class PlaceLookup {
     if (file == null) {
       return new Refused(ask.id(), Refusal.NOT_FOUND, "the file is deleted");
     }
-    if (!mayRead(ask.replyTo(), file)) {
-      return PackRules.refusalOfOlderClient(ask.id());
-    }
+
     if (ask.firstChunk() < 0 || ask.most() < 1) {
       return new Refused(ask.id(), Refusal.BAD_REQUEST, "chunks are counted from 0");
     }

@@ -19,7 +19,7 @@ import dev.troupe.gfs.master.metadata.AppendRules;
 import dev.troupe.gfs.master.metadata.AttributeRules;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.DeletionRules;
-import dev.troupe.gfs.master.metadata.FileEntry;
+import dev.troupe.gfs.master.metadata.DeltaLogRules;
 import dev.troupe.gfs.master.metadata.FileRules;
 import dev.troupe.gfs.master.metadata.MergeRules;
 import dev.troupe.gfs.master.metadata.Metadata;
@@ -56,7 +56,7 @@ record RequestRouter(
   /** Whatever a request has in it, it costs no more than itself: nothing is changed here yet. */
   Decision decideSafely(Turn turn, MasterRequest request) {
     try {
-      return decide(turn, request);
+      return DeltaLogRules.guard(turn.state().names(), request, decide(turn, request));
     } catch (RuntimeException senseless) {
       LOG.warn("The master cannot make sense of {}", request, senseless);
       return NamespaceRules.bad(request.id(), "the request makes no sense");
@@ -73,11 +73,7 @@ record RequestRouter(
     } else if (request instanceof ListFolder ask) {
       return Decision.answer(Reads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {
-      FileEntry file = state.names().file(ask.fileId());
-      return Decision.answer(
-          SnapshotRules.refusalOfOlderClient(file, ask.id(), ask.knowsOrigins())
-              .map(GfsMessage.Answer.class::cast)
-              .orElseGet(() -> PlaceLookup.locate(turn, servers, locations, ask)));
+      return Decision.answer(PlaceLookup.locate(turn, servers, locations, ask));
     } else if (request instanceof OperatorMessage.OperatorRequest ask) {
       return Decision.answer(operators.answer(turn, ask));
     } else if (request instanceof ObjectMessage.ObjectRequest ask) {

@@ -7,7 +7,6 @@ import dev.troupe.net.NodeClock;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a master is given, in each of its lives.
@@ -15,7 +14,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param whenConfirmed runs an action, on any thread, if no later master had begun at the call.
  *     Otherwise this master is stopped
  */
-@InternalApi
 public record Setup(
     GfsSettings settings,
     Network network,

@@ -3,7 +3,6 @@ package dev.troupe.gfs.merge;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Moves all that is in one folder into another, whole or not at all. Folders of the same name
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param kept paths within {@code to} that outlive the replacement of a folder above them
  * @param receipt a folder that is made in the same step. If it is there, nothing happens again.
  */
-@InternalApi
 public record FolderMerge(
     String from,
     String to,
@@ -27,7 +25,6 @@ public record FolderMerge(
     implements KryoMessage {
 
   /** How a merge has ended. */
-  @InternalApi
   public enum Outcome {
     MERGED,
     /** Nothing has happened, because the target is not as expected. */

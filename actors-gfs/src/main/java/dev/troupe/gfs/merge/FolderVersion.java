@@ -1,7 +1,6 @@
 package dev.troupe.gfs.merge;
 
 import dev.troupe.kryo.KryoMessage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tells whether a tree has changed. A {@link FolderMerge} raises the time, and other writers change
@@ -9,7 +8,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param length of all its files
  */
-@InternalApi
 public record FolderVersion(long modifiedMillis, long files, long length) implements KryoMessage {
 
   /** Of a path that nothing has. */

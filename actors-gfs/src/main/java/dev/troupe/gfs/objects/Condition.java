@@ -3,13 +3,11 @@ package dev.troupe.gfs.objects;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * HTTP's preconditions on the object that a change would replace or delete. Each list has ETags
  * without quotes, or {@code *} for any; an empty one asks nothing.
  */
-@InternalApi
 public record Condition(List<String> ifMatch, List<String> ifNoneMatch) implements KryoMessage {
   /** Always holds. */
   public static final Condition NONE = new Condition(List.of(), List.of());

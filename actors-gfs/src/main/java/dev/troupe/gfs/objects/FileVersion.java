@@ -2,10 +2,8 @@ package dev.troupe.gfs.objects;
 
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.kryo.KryoMessage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Names the bytes of a plain file: an append changes its length, and all else its id. */
-@InternalApi
 public record FileVersion(long fileId, long length) implements KryoMessage {
 
   static FileVersion of(FileStatus file) {

@@ -4,10 +4,8 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsSettings;
 import java.util.List;
 import java.util.OptionalLong;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides whether the chunks of several files can be those of one: only its last may be short. */
-@InternalApi
 public final class JoinRules {
   private JoinRules() {}
 

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.objects;
 
 import dev.troupe.kryo.KryoMessage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks for keys in the order of their UTF-8. A folder is a key, such as {@code a/}, if it was put
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param most keys and common prefixes together
  * @param withMetadata whether the objects have all their metadata, or only the ETag
  */
-@InternalApi
 public record ListQuery(
     String bucket, String prefix, String delimiter, String after, int most, boolean withMetadata)
     implements KryoMessage {

@@ -5,10 +5,8 @@ import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
 import dev.troupe.gfs.protocol.ObjectMessage.ObjectsListed;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a page of a listing. It skips a common prefix by one search, however many keys have it. */
-@InternalApi
 public final class ListRules {
   private static final int MOST_ENTRIES = 1_000;
 

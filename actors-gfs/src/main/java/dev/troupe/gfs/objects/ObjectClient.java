@@ -25,7 +25,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -34,7 +33,6 @@ import org.apache.pekko.util.ByteString;
 /**
  * The {@link ObjectStore} of one client: writes a draft, and has the master judge and publish it.
  */
-@InternalApi
 public final class ObjectClient implements ObjectStore {
   /** The calls of GFS' client that {@code Gfs} does not show. */
   public interface Calls {
@@ -275,7 +273,7 @@ public final class ObjectClient implements ObjectStore {
   /** Empty if the master knows no objects. */
   private CompletionStage<Optional<ObjectFound>> stat(String path) {
     return calls
-        .ask(path, (self, id) -> new GfsMessage.Stat(self, id, path, false, true))
+        .ask(path, (self, id) -> new GfsMessage.Stat(self, id, path, false, true, false))
         .thenApply(
             answer -> answer instanceof ObjectFound found ? Optional.of(found) : Optional.empty());
   }

@@ -1,9 +1,6 @@
 package dev.troupe.gfs.objects;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A call of {@link ObjectStore} was declined, and has changed nothing. */
-@InternalApi
 public final class ObjectException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

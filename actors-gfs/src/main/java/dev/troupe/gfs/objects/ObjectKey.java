@@ -3,7 +3,6 @@ package dev.troupe.gfs.objects;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Names an object.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  *     its last key goes
  * @param key the path below it; with a slash at its end it names a folder
  */
-@InternalApi
 public record ObjectKey(String bucket, String key) implements KryoMessage {
   /** Whether it names a folder, which has no bytes. */
   public boolean isFolder() {

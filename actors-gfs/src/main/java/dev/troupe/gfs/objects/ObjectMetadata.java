@@ -4,7 +4,6 @@ import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The metadata that are published with an object's bytes. Each byte takes room in the master's
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param ofBytes such as checksums; an append or truncation clears these and the ETag
  * @param headers such as the content type and the user's metadata, which stay
  */
-@InternalApi
 public record ObjectMetadata(
     String etag, Map<String, String> ofBytes, Map<String, String> headers) {
   /** Those of a file that was not put as an object. */

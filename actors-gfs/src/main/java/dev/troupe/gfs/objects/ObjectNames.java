@@ -3,10 +3,8 @@ package dev.troupe.gfs.objects;
 import dev.troupe.gfs.FileStatus;
 import java.util.Iterator;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The master's namespace as the rules for objects read it. A folder's id is negative. */
-@InternalApi
 public interface ObjectNames {
   /** Stands for no file or folder. */
   long NONE = 0;

@@ -3,14 +3,12 @@ package dev.troupe.gfs.objects;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One page of a listing.
  *
  * @param next the last key or prefix if more follow: the next page's {@link ListQuery#after()}
  */
-@InternalApi
 public record ObjectPage(List<StoredObject> objects, List<String> prefixes, Optional<String> next) {
   int size() {
     return objects.size() + prefixes.size();

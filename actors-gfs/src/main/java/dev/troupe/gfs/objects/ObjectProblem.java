@@ -1,9 +1,6 @@
 package dev.troupe.gfs.objects;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The reasons for an {@link ObjectException}. The operation log has them, so add at the end. */
-@InternalApi
 public enum ObjectProblem {
   NO_SUCH_BUCKET,
   NO_SUCH_KEY,
@@ -16,9 +13,7 @@ public enum ObjectProblem {
   CONFLICT,
   METADATA_TOO_LARGE,
   /** The source of a copy, or a part, is not the plain file that it was. */
-  SOURCE_CHANGED,
-  /** Only a master of release 0.5 answers so. */
-  NOT_UPGRADED;
+  SOURCE_CHANGED;
 
   ObjectException because(String text) {
     return new ObjectException(this, text);

@@ -8,10 +8,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Judges requests about objects and buckets. A rule declines by an {@link ObjectException}. */
-@InternalApi
 public final class ObjectRules {
   private ObjectRules() {}
 

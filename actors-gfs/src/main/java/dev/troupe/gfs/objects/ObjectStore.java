@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -18,7 +17,6 @@ import org.apache.pekko.util.ByteString;
  * <p>A call fails with an {@link ObjectException} for a reason that S3 knows, and otherwise with a
  * {@link dev.troupe.gfs.GfsException}. Safe for all threads; never blocks.
  */
-@InternalApi
 public interface ObjectStore {
   /** Makes the folder and those above it. Fails with {@code BUCKET_EXISTS} or {@code CONFLICT}. */
   CompletionStage<StoredObject> createBucket(String bucket, ObjectMetadata metadata);

@@ -3,14 +3,12 @@ package dev.troupe.gfs.objects;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import java.util.HexFormat;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One version of an object.
  *
  * @param file a plain file, a folder, or a file of records, which cannot be read as an object
  */
-@InternalApi
 public record StoredObject(String key, FileStatus file, ObjectMetadata metadata) {
   private static final String MD5_OF_NOTHING = "d41d8cd98f00b204e9800998ecf8427e";
 

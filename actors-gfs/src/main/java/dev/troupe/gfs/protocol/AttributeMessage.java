@@ -5,15 +5,12 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.FurtherAnswer;
 import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.NewRequest;
 import dev.troupe.gfs.Quota;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The requests for a path's attributes, size and quotas, and the master's answers. */
-@InternalApi
 public interface AttributeMessage {
 
   /** Null, or -1 for a time, leaves that part as it is. Answer: {@link Done}. */
@@ -26,16 +23,16 @@ public interface AttributeMessage {
       Integer permission,
       long modifiedMillis,
       long accessedMillis)
-      implements NewRequest {}
+      implements FurtherRequest {}
 
   /** Of one file. Answer: {@link Done}, before any replica is made or deleted. */
   record SetReplication(Address replyTo, long id, String path, int replication)
-      implements NewRequest {}
+      implements FurtherRequest {}
 
   /**
    * Answer: {@link Summary}.
    *
-   * @param wantsQuotas whether a master that knows quotas is to answer by {@link QuotaListing}
+   * @param wantsQuotas whether the master is to answer by {@link QuotaListing}
    * @param belowAfter null for the quotas that hold for the path; for those below it, the path
    *     behind which to begin, or empty for the first page
    */
@@ -52,11 +49,9 @@ public interface AttributeMessage {
   /** Of a path and all below it. */
   record Summary(long id, ContentSummary content) implements FurtherAnswer {}
 
-  /**
-   * As {@link Gfs#setQuota}. Answer: {@link QuotaListing}. No master of release 0.5 can read it.
-   */
+  /** As {@link Gfs#setQuota}. Answer: {@link QuotaListing}. */
   record SetQuota(Address replyTo, long id, String path, long bytes, long files)
-      implements NewRequest {}
+      implements FurtherRequest {}
 
   /** One page, sorted by path; {@code more} if there may be another one. */
   record QuotaListing(long id, List<Quota> quotas, boolean more) implements FurtherAnswer {}

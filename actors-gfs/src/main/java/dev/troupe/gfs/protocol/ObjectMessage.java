@@ -5,7 +5,6 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.FurtherAnswer;
 import dev.troupe.gfs.GfsMessage.FurtherRequest;
-import dev.troupe.gfs.GfsMessage.NewRequest;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.objects.Condition;
@@ -16,17 +15,12 @@ import dev.troupe.gfs.objects.ObjectProblem;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The requests for S3's objects, and the master's answers. */
-@InternalApi
 public interface ObjectMessage {
 
-  /** One that may be answered by {@link Declined}, and that no master of release 0.3 can read. */
+  /** One that may be answered by {@link Declined}. */
   sealed interface ObjectRequest extends FurtherRequest {}
-
-  /** One that the master declines while a voter may run release 0.3. */
-  sealed interface ObjectChange extends ObjectRequest, NewRequest {}
 
   /** Not done, for a reason that S3 knows. */
   record Declined(long id, ObjectProblem problem, String text) implements FurtherAnswer {}
@@ -51,15 +45,15 @@ public interface ObjectMessage {
       List<FileVersion> sources,
       String upload,
       PackRange packed)
-      implements ObjectChange {}
+      implements ObjectRequest {}
 
   /** Answer: {@link Done}. */
   record DeleteObject(Address replyTo, long id, ObjectKey key, Condition condition)
-      implements ObjectChange {}
+      implements ObjectRequest {}
 
   /** For a restore; null removes them. Answer: {@link Done}. */
   record SetMetadata(Address replyTo, long id, String path, byte[] metadata)
-      implements ObjectChange {}
+      implements ObjectRequest {}
 
   /** Answer: {@link ObjectFound}. */
   record FindObject(Address replyTo, long id, ObjectKey key) implements ObjectRequest {}

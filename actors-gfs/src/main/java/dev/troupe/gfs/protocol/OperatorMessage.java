@@ -10,10 +10,8 @@ import dev.troupe.gfs.GfsMessage.FurtherRequest;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.net.Address;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Operators' requests about replicas, disks and retirements, and the master's answers. */
-@InternalApi
 public interface OperatorMessage {
 
   /** A request that leaves nothing in the operation log, and is answered anew each time. */

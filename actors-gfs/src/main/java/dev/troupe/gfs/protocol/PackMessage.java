@@ -10,14 +10,12 @@ import dev.troupe.gfs.common.PackRange;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.Address;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The requests for packs, in which small files share a chunk, and the master's answers. */
-@InternalApi
 public interface PackMessage {
 
   /**
-   * The master takes packs, and no node is left that cannot read them.
+   * The master takes packs.
    *
    * @param mostBytes of a file in a pack
    * @param replication of the packs that writers get
@@ -27,7 +25,7 @@ public interface PackMessage {
   record Packing(long id, int mostBytes, int replication, long idleMillis)
       implements FurtherAnswer {}
 
-  /** One that no master of release 0.4 can read. */
+  /** One that {@code Packs} decides. */
   sealed interface PackRequest extends FurtherRequest {}
 
   /**

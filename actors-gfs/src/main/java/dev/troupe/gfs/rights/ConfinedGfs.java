@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -33,7 +32,6 @@ import org.apache.pekko.util.ByteString;
  * the caller must never take one from a user: {@link #statById} makes it from a path and an id.
  * Calls that are not listed here are unsupported, and no replica is read directly.
  */
-@InternalApi
 public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gfs {
 
   private <T> CompletionStage<T> stage(Use use, String path, Supplier<CompletionStage<T>> call) {

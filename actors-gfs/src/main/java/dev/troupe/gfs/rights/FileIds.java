@@ -7,14 +7,12 @@ import dev.troupe.net.Hashes;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Remembers which files were lately seen at which paths. Ids can be guessed, and the master does
  * not know an id's path, so a user gets a file by its id only if it has had a path that the user
  * may read. Safe for all threads.
  */
-@InternalApi
 public interface FileIds {
 
   /** For a caller whose ids come from the nodes, never from the user. */

@@ -4,14 +4,11 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides what somebody may do with a path, by the rights that hold at the moment. */
-@InternalApi
 public interface PathRights {
 
   /** The ways to use a path. */
-  @InternalApi
   enum Use {
     /** Learning whether it is there. */
     SEE,

@@ -6,10 +6,8 @@ import dev.troupe.gfs.rights.PathRights.Use;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Right;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A user's rights to {@code gfs}. */
-@InternalApi
 public record UserRights(Login user) implements PathRights {
 
   /** It has the code of administrators' jobs, so whoever could write there would be one. */

@@ -6,14 +6,12 @@ import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys of a port's section that limit its transfers.
  *
  * @param client for the port's own client of GFS, whose small windows bound a transfer's memory
  */
-@InternalApi
 public record TransferSettings(
     String section,
     int maxConnections,

@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -28,7 +27,6 @@ import org.apache.pekko.util.ByteString;
  * whole pieces, and the others a block at a time. None waits for another client, who may be idle or
  * need a second file to finish its first.
  */
-@InternalApi
 public final class Transfers {
 
   private record Range(long offset, int length) {}

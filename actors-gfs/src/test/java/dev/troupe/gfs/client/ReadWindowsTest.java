@@ -88,7 +88,13 @@ class ReadWindowsTest {
 
   private static ChunkPlace place(long version, String... nodes) {
     return new ChunkPlace(
-        0, 7, version, Stream.of(nodes).map(node -> new Address(node, node, 1, "server")).toList());
+        0,
+        7,
+        version,
+        Stream.of(nodes).map(node -> new Address(node, node, 1, "server")).toList(),
+        false,
+        List.of(),
+        null);
   }
 
   private static int first(String client, int bytes, int drawn) {

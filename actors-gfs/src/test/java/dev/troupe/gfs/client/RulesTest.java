@@ -53,8 +53,8 @@ class RulesTest {
   void aLateAnswerDoesNotBringBackAChunkThatWasCopiedOnWrite_3_4() {
     ReadPlaces places = new ReadPlaces(64);
     ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(7, 0);
-    ChunkPlace shared = new ChunkPlace(0, 70, 9, List.of());
-    ChunkPlace copy = new ChunkPlace(0, 71, 3, List.of());
+    ChunkPlace shared = new ChunkPlace(0, 70, 9, List.of(), false, List.of(), null);
+    ChunkPlace copy = new ChunkPlace(0, 71, 3, List.of(), false, List.of(), null);
     places.put(7, shared);
     places.put(7, copy);
     places.put(7, shared);
@@ -68,9 +68,9 @@ class RulesTest {
   @Test
   void aMasterWithoutReportsLeavesTheCachedReplicas() {
     ReadPlaces places = new ReadPlaces(64);
-    ChunkPlace known = new ChunkPlace(0, 70, 9, List.of(at("n1", "h1")));
+    ChunkPlace known = new ChunkPlace(0, 70, 9, List.of(at("n1", "h1")), false, List.of(), null);
     places.putIfKnown(7, known);
-    places.putIfKnown(7, new ChunkPlace(0, 70, 9, List.of()));
+    places.putIfKnown(7, new ChunkPlace(0, 70, 9, List.of(), false, List.of(), null));
     assertThat(places.get(new ReadPlaces.Chunk(7, 0))).isEqualTo(known);
   }
 
@@ -140,7 +140,9 @@ class RulesTest {
   /** Seed 3701904 of the simulation. */
   @Test
   void aMissingReplicaDoesNotPassForAMissingFile() {
-    ChunkPlace place = new ChunkPlace(0, 70, 9, List.of(new Address("n1", "", 0, "server")));
+    ChunkPlace place =
+        new ChunkPlace(
+            0, 70, 9, List.of(new Address("n1", "", 0, "server")), false, List.of(), null);
     var last = new GfsMessage.Refused(1, Refusal.NOT_FOUND, "there is no replica");
 
     GfsException failure = Rules.unreadable("/a", place, last);

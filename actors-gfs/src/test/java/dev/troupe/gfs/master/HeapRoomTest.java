@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class HeapRoomTest {
   private static final int FILES = 1_000;
 
-  private Metadata state = Metadata.EMPTY.after(new GfsEvent.Upgraded(), 1);
+  private Metadata state = Metadata.EMPTY;
 
   private static HeapRoom room(boolean allAuto) {
     return new HeapRoom(

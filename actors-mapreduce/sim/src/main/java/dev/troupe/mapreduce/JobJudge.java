@@ -157,6 +157,14 @@ final class JobJudge {
             "%s of %s: %s, not %s".formatted(counter, job.kind(), counted, expected));
       }
     }
+    long listed =
+        store.below(JobPaths.skipped(job.id())).values().stream()
+            .mapToLong(list -> new String(list, UTF_8).lines().count())
+            .sum();
+    if (listed != status.counters().getOrDefault(Counters.SKIPPED_RECORDS, 0L)) {
+      sim.found(
+          Rule.COUNTED_ONCE, "%s skipped records are listed, but %s".formatted(listed, status));
+    }
   }
 
   private void failed(PlannedJob job, JobStatus status) {

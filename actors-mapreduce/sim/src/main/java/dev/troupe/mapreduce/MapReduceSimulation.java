@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs of MapReduce, each decided by a seed: the real registry, coordinators, workers
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.Cancellable;
  * that, {@link TableRuns} change one table under the same faults, and {@link ChainRuns} lose their
  * drivers.
  */
+@InternalApi
 public final class MapReduceSimulation implements Simulation<CountedReport> {
 
   /** Nodes with a worker, unless {@link #withNodes} says otherwise; the first coordinates, too. */
@@ -220,8 +222,10 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     run.sim.runUntil(
         "nothing of a job is left on workers' disks", run.world::disksAreEmpty, CLEAN_UP);
     run.sim.runUntil(
-        "nothing but its output is left of a job in the file system",
-        () -> !run.world.store.exists(JobPaths.ROOT),
+        "nothing but its output and its skipped records is left of a job in the file system",
+        () ->
+            run.world.store.names(JobPaths.ROOT).stream()
+                .allMatch(name -> JobPaths.skippedBy(name).isPresent()),
         CLEAN_UP);
   }
 

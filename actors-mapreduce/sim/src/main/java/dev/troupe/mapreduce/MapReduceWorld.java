@@ -27,9 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -104,6 +102,11 @@ final class MapReduceWorld implements AutoCloseable {
   /** Set before the run begins: all workers say that they have no JVM. */
   boolean cold;
 
+  static final int CLUSTER_VERSION = 7;
+
+  /** The workers report it. */
+  int clusterVersion = CLUSTER_VERSION;
+
   final Users users = new Users();
 
   /** The nodes whose workers can make no sandbox, with the reasons. */
@@ -111,10 +114,6 @@ final class MapReduceWorld implements AutoCloseable {
 
   private final List<String> workers;
   private final Path disks;
-  private final Set<String> old = new TreeSet<>();
-
-  /** Whether the operator holds the cluster version at 0.5. */
-  boolean holdsVersion;
 
   private final Map<String, String> ownSettings = new TreeMap<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
@@ -157,18 +156,6 @@ final class MapReduceWorld implements AutoCloseable {
     delays = by;
   }
 
-  /** Before the run begins: the node's worker is one of release 0.5, until it is upgraded. */
-  void makeOld(String node) {
-    old.add(node);
-  }
-
-  void upgrade(String node) {
-    sim.trace("UPGRADE " + node);
-    sim.node(node).crash();
-    old.remove(node);
-    sim.node(node).restart();
-  }
-
   /** Kills a worker, and starts it with these settings over those of all nodes. */
   void restartWith(String node, String settings) {
     sim.node(node).crash();
@@ -200,8 +187,7 @@ final class MapReduceWorld implements AutoCloseable {
           MapReduceSettings settings =
               MapReduceSettings.of(own.withFallback(system.settings().config()));
           SimulatedNetwork clock = new SimulatedNetwork(world);
-          Network network =
-              old.contains(world.nodeName()) ? new OldWorker(watch.over(clock)) : watch.over(clock);
+          Network network = watch.over(clock);
           WorkerDisk disk = new WorkerDisk(world.files());
           JobFiles files =
               new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk, users);
@@ -237,6 +223,7 @@ final class MapReduceWorld implements AutoCloseable {
                           runner,
                           io,
                           disk(world.nodeName()),
+                          () -> clusterVersion,
                           status -> {}),
                       listener -> {
                         roomListeners.put(world.nodeName(), listener);
@@ -246,9 +233,7 @@ final class MapReduceWorld implements AutoCloseable {
           if (world.nodeName().equals(REGISTRY_NODE)) {
             context.watch(
                 context.spawn(
-                    JobRegistry.create(
-                        settings, clock, network, files, status -> {}, this::refusalOfNewJobs),
-                    "registry"));
+                    JobRegistry.create(settings, clock, network, files, status -> {}), "registry"));
           }
           Runnable hostDrivers =
               () -> {
@@ -358,13 +343,5 @@ final class MapReduceWorld implements AutoCloseable {
   public void close() {
     sim.close();
     delete(disks);
-  }
-
-  /** Stands for the cluster version, which rises with the last worker unless it is held. */
-  private Optional<String> refusalOfNewJobs() {
-    return old.stream()
-        .findFirst()
-        .map(node -> node + " runs an older Troupe")
-        .or(() -> Optional.of("it is held").filter(why -> holdsVersion));
   }
 }

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
 import dev.troupe.mapreduce.MapReduceMessage.Order;
 import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
 import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
-import dev.troupe.mapreduce.MapReduceMessage.ReadOutput;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
@@ -20,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Sees all that is sent, checks it, and counts by it what the participants had to do. */
 final class MessageWatch {
@@ -31,7 +29,6 @@ final class MessageWatch {
   private final Map<String, Set<AttemptId>> begun = new HashMap<>();
   private final Set<String> committed = new HashSet<>();
   private final Map<String, Integer> lives = new HashMap<>();
-  private final Set<ReadOutput> read = new HashSet<>();
   private long attempts;
   private long again;
   private long doneAgain;
@@ -60,15 +57,6 @@ final class MessageWatch {
   }
 
   private void check(String to, KryoMessage message) {
-    boolean lengths =
-        (message instanceof WorkerReport report
-                && report.current().stream().anyMatch(attempt -> attempt.lengths().length > 0))
-            || (message instanceof RunReduce order
-                && order.isCurrent()
-                && !order.outputs().isEmpty());
-    if (lengths) {
-      sim.found(Rule.NO_LENGTHS, message.toString());
-    }
     if (message instanceof OutputBatch batch && batch.node().equals(to)) {
       inPlace += batch.parts().size();
       if (batch.carriesData()) {
@@ -88,18 +76,16 @@ final class MessageWatch {
       committed.add(task(settle.attempt()));
     } else if (message instanceof WorkerReport report) {
       Set<AttemptId> running = new HashSet<>();
-      Stream.concat(report.attempts().stream(), report.current().stream())
+      report.attempts().stream()
           .filter(attempt -> attempt.state() == AttemptState.RUNNING)
           .forEach(attempt -> running.add(attempt.id()));
       runsOn.put(report.worker().node(), running);
-      missing += report.current().stream().filter(attempt -> !attempt.missing().isEmpty()).count();
+      missing += report.attempts().stream().filter(attempt -> !attempt.missing().isEmpty()).count();
       declined += report.declined().size();
     } else if (message instanceof OutputsAt news) {
       early += news.all() ? 0 : 1;
     } else if (message instanceof FetchOutputs ask) {
       readAgain += fetched.add(List.of(ask.reduce(), ask.request(), to)) ? 0 : 1;
-    } else if (message instanceof ReadOutput ask) {
-      readAgain += read.add(ask) ? 0 : 1;
     }
   }
 
@@ -126,7 +112,7 @@ final class MessageWatch {
 
   /** How many different requests reduce tasks have sent to nodes. */
   int fetches() {
-    return fetched.size() + read.size();
+    return fetched.size();
   }
 
   /** How many bytes of map output have gone from node to node. */

@@ -9,7 +9,6 @@ import dev.troupe.mapreduce.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Counters;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import dev.troupe.testkit.sim.Sim;
@@ -176,7 +175,21 @@ final class ModelWorker {
       attempts.forEach((id, attempt) -> all.add(report(id, attempt)));
       registry.accept(
           new WorkerReport(
-              self, 1, number, rack, SLOTS, List.of(), JobFormat.CURRENT, all, busy(), declined));
+              self,
+              1,
+              number,
+              rack,
+              SLOTS,
+              List.of(),
+              MapReduceWorld.CLUSTER_VERSION,
+              all,
+              busy(),
+              declined,
+              "",
+              new TreeMap<>(),
+              false,
+              "",
+              List.of()));
     }
   }
 

@@ -6,11 +6,13 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Reducer;
 import java.util.StringJoiner;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where each word stands, in the order in which the reducer gets the places: a job whose output
  * shows whether values come in the order of the input. The word {@link #DEADLY} ends its mapper.
  */
+@InternalApi
 public final class Places implements Job {
 
   /** In an input it lets the job fail. */

@@ -10,7 +10,6 @@ final class Rule {
   static final String ACCEPTED = "a good job is accepted, and not forgotten";
   static final String OWN_TRACE = "a job that fails does so by its own code, and says where";
   static final String SLOTS = "a worker runs no more tasks than it has slots";
-  static final String NO_LENGTHS = "in the current format no message has a length for each task";
   static final String IN_PLACE = "a reduce task reads its own node's map output where it is";
   static final String WHOLE_COMMIT = "a table changes only by all that one run has written";
   static final String EFFECT_ONCE = "a run, and all runs with one key, take effect once";

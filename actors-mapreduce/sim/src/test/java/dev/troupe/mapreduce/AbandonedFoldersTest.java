@@ -66,6 +66,18 @@ class AbandonedFoldersTest {
   }
 
   @Test
+  void skippedRecordsStayWhileTheirJobIsRemembered() {
+    store.put("/text", new byte[] {'a'});
+    jobs.ask(client -> client.submit("known", OneOwner.spec("/text", "/out")));
+    jobs.awaitEnd("known", Duration.ofMinutes(5));
+    String known = JobPaths.skipped("known") + "/map-00000.json";
+    store.put(known, new byte[1]);
+    store.put(JobPaths.skipped("forgotten") + "/map-00000.json", new byte[1]);
+    pass(35);
+    assertThat(store.below(JobPaths.ROOT)).containsOnlyKeys(known);
+  }
+
+  @Test
   void aRefusedIdThatIsAPathDeletesNothingOfAnotherJob() {
     pass(1);
     JobSpec spec = OneOwner.spec("/text", "/out");

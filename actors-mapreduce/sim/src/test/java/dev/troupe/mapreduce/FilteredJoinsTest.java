@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -97,17 +96,6 @@ class FilteredJoinsTest {
       world.sim.schedule(FAULTS, faults::stop);
 
       assertThat(run(world, "always").counters().get(FilteredJoin.DROPPED)).isBetween(200L, 299L);
-      assertThat(parts(world, "/always")).contains(",").isEqualTo(parts(world, "/never"));
-    }
-  }
-
-  @Test
-  void workersOfTheLastReleaseRunTheJoinWhole() throws InterruptedException {
-    try (MapReduceWorld world = world(1)) {
-      world.workers().forEach(world::makeOld);
-      run(world, "never");
-
-      assertThat(run(world, "always").counters()).doesNotContainKey(FilteredJoin.DROPPED);
       assertThat(parts(world, "/always")).contains(",").isEqualTo(parts(world, "/never"));
     }
   }

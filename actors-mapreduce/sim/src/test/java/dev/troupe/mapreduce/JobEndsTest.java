@@ -4,21 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.testkit.sim.SimFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,40 +141,20 @@ class JobEndsTest {
     }
   }
 
-  /** It would list the inputs as they come, and its workers would write plain parts. */
   @Test
-  void aRegistryOfTheLastReleaseRefusesAJobThatItWouldRunWrongly() {
+  void theMarksOfAClientOfTheLastReleaseAreNoPartOfTheJob() {
     try (OneOwner jobs = world()) {
       jobs.putText("/text", 100);
-      assertThat(asSent(jobs, SPEC)).isEqualTo(SPEC);
-      JobSpec packed = SPEC.withParameters(Map.of("output.compression", "gzip"));
-      for (JobSpec spec : List.of(packed, SPEC.withParameters(Map.of(JobFormat.NEEDS, "3")))) {
-        assertThatThrownBy(() -> jobs.world.store.listing(asSent(jobs, spec).inputs()))
-            .hasMessageContaining("needs a newer version");
-      }
-      jobs.ask(client -> client.submit("job", packed));
+      String input = "/this job needs a newer version of Troupe on the masters' node";
+      String output =
+          "(users' jobs need a newer version of Troupe on the cluster's nodes: finish the upgrade, and run this again) /out";
+      jobs.ask(client -> client.submit("job", SPEC.withInputs(List.of(input, "/text"))));
       assertThat(jobs.awaitEnd("job", LIMIT).phase()).isEqualTo(JobPhase.DONE);
-      assertThat(jobs.paths()).contains("/out/part-r-00000.gz");
-    }
-  }
 
-  private static JobSpec asSent(OneOwner jobs, JobSpec spec) {
-    CompletableFuture<RequestRepeater.Command> told = new CompletableFuture<>();
-    jobs.world.sim.node(
-        "client" + jobs.world.sim.now().toNanos(),
-        node ->
-            Behaviors.<RequestRepeater.Command>setup(
-                context -> {
-                  new MapReduceClient(context.getSelf()).submit("job", spec);
-                  return Behaviors.receiveMessage(
-                      ask -> {
-                        told.complete(ask);
-                        return Behaviors.same();
-                      });
-                }));
-    jobs.world.sim.runFor(Duration.ofMillis(100));
-    RequestRepeater.Ask ask = (RequestRepeater.Ask) jobs.world.sim.await(told, LIMIT);
-    return ((Submit) ask.question().of(null, 1)).spec();
+      JobStatus repeat = jobs.ask(client -> client.submit("job", SPEC.withOutputFolder(output)));
+      assertThat(repeat.phase()).isEqualTo(JobPhase.DONE);
+      assertThat(jobs.paths()).contains("/out/part-r-00000");
+    }
   }
 
   @Test

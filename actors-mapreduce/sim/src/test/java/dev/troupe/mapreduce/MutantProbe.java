@@ -20,7 +20,7 @@ final class MutantProbe {
     }
     Probe.tests(
         "dev.troupe.mapreduce",
-        "(?!.*(JobEnds|Scheduling|DamagedOutput|LinkedOutput|TwoReleases|RareCases|SameId|AbandonedFolders|MastersBehavior|LateTaskCommit|UsersJobs|FilteredJoins)Test$).*");
+        "(?!.*(JobEnds|Scheduling|DamagedOutput|LinkedOutput|RestartedJob|RareCases|SameId|AbandonedFolders|MastersBehavior|LateTaskCommit|UsersJobs|FilteredJoins)Test$).*");
     Probe.survived();
   }
 }

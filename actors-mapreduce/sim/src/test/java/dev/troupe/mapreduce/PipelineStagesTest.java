@@ -1,24 +1,21 @@
 package dev.troupe.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.PipelineStage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workers keep a pipeline's jar from stage to stage, and only upgraded ones run its tasks. */
+/** Workers keep a pipeline's jar from stage to stage. */
 class PipelineStagesTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -100,36 +97,5 @@ class PipelineStagesTest {
       jobs.world.sim.runFor(Duration.ofSeconds(30));
       assertThat(folders(jobs)).isEmpty();
     }
-  }
-
-  @Test
-  void aStageWithNewOperatorsIsRefusedUntilTheClusterVersionRises() {
-    try (OneOwner jobs = new OneOwner(disks, "PipelineStagesTest")) {
-      List.of("n2", "n3").forEach(jobs.world::makeOld);
-      jobs.putText("/text", 1_000);
-      jobs.world.store.put(JAR, new byte[] {1});
-      jobs.world.sim.runFor(Duration.ofSeconds(1));
-      Map<String, String> parameters = new TreeMap<>(stage(1).parameters());
-      parameters.put(JobFormat.NEEDS_TABLES, "true");
-
-      JobSpec stage = stage(1).withParameters(parameters);
-
-      assertThatThrownBy(() -> jobs.ask(client -> client.submit("early", stage)))
-          .hasMessageContaining("n2 runs an older Troupe");
-
-      List.of("n2", "n3").forEach(jobs.world::upgrade);
-      jobs.ask(client -> client.submit("stage", stage));
-      assertThat(jobs.awaitEnd("stage", LIMIT).phase()).isEqualTo(JobPhase.DONE);
-    }
-  }
-
-  /** That registry takes an output only if it begins with a slash. */
-  @Test
-  void aRegistryOfTheLastReleaseRefusesAStage() {
-    JobSpec sent = VersionMark.addIfNeeded(stage(1));
-    assertThat(sent.outputFolder()).doesNotStartWith("/");
-    assertThat(VersionMark.plainRefusal("the output must be a path, not " + sent.outputFolder()))
-        .isEqualTo(VersionMark.PIPELINES_NEED_UPGRADE);
-    assertThat(VersionMark.remove(sent)).isEqualTo(stage(1));
   }
 }

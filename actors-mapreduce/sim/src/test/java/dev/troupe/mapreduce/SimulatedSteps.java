@@ -100,9 +100,10 @@ final class SimulatedSteps implements ChainRun.Backend {
   }
 
   @Override
-  public List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {
-    return List.of();
-  }
+  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {}
+
+  @Override
+  public void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> given) {}
 
   @Override
   public JobLoader loader() {

@@ -159,13 +159,16 @@ class UsersJobsTest {
         .hasMessageContaining("ann may not write /bob/out, only /ann");
   }
 
-  /** That registry takes an output only if it begins with a slash. */
+  /** A worker first puts its disk in order. */
   @Test
-  void aRegistryOfTheLastReleaseRefusesAUsersJob() {
-    JobSpec spec = OneOwner.spec("/small", "/ann/out");
-    JobSpec sent = VersionMark.addIfNeeded(id("ann", "a"), spec);
-    assertThat(sent.outputFolder()).doesNotStartWith("/");
-    assertThat(VersionMark.remove(sent)).isEqualTo(spec);
+  void aNewRegistryFirstHearsTheWorkers() {
+    for (String node : jobs.world.workers()) {
+      jobs.world.noSandbox.put(node, "bwrap is missing");
+      jobs.world.sim.node(node).slowDown(MapReduceWorld.DISK_DISPATCHER, Duration.ofMillis(150));
+    }
+
+    assertThatThrownBy(() -> submit("ann", "a", "/small"))
+        .hasMessageContaining("no worker can make the sandbox");
   }
 
   private void hangTasks() {

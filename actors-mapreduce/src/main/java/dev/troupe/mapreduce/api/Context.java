@@ -19,8 +19,8 @@ public interface Context<K, V> {
   String file();
 
   /**
-   * Where a side file of the job is on the local disk. Other tasks read the same copy, so do not
-   * change it.
+   * Where a side file of the job is on the local disk. No other mapper or reducer sees a change to
+   * it.
    *
    * @throws InvalidJobException if the job has none of this name
    */

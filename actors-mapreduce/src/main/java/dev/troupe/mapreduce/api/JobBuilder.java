@@ -1,10 +1,11 @@
 package dev.troupe.mapreduce.api;
 
 import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.migration.HashedParameters;
+import dev.troupe.mapreduce.migration.ValueMarks;
 import dev.troupe.mapreduce.streaming.HadoopProperties;
 import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Grouping;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Libraries;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.SideFiles;
@@ -249,6 +250,7 @@ public final class JobBuilder {
     }
     translated.forEach(this::parameter);
     InputParameters.implied(parameters).forEach(this::set);
+    ValueMarks.ofPatterns(parameters).forEach(this::set);
   }
 
   /** A job's result may depend on its own number, so only Troupe's parameter overrides that. */
@@ -287,7 +289,7 @@ public final class JobBuilder {
         || mapperName.equals(MapperInputs.SEVERAL)
         || !SideFiles.of(parameters.asMap()).isEmpty()
         || given.containsKey(Libraries.parameter(1))) {
-      set(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
+      set(HashedParameters.FORMAT.getKey(), HashedParameters.FORMAT.getValue());
     }
     return new JobSpec(
         name,
@@ -365,7 +367,7 @@ public final class JobBuilder {
     return InputKind.TABLE;
   }
 
-  /** Also sets the parameter that has a later kind; see {@link InputKinds}. */
+  /** Also sets the parameter that has the kind; see {@link InputKinds}. */
   private InputKind storedInput(boolean eachInputHasItsOwn) {
     Map<String, String> all = new TreeMap<>(parameters.asMap());
     all.remove(InputKinds.KIND);

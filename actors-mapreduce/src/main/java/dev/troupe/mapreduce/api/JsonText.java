@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Converts between JSON and {@linkplain JsonValue#plain Java's own types}. No type of Jackson
@@ -42,12 +43,12 @@ final class JsonText {
 
   private JsonText() {}
 
-  static Object parse(String line) {
+  static Object parse(String line, boolean strict) {
     try (JsonParser parser = JSON.createParser(line)) {
       if (parser.nextToken() == null) {
         throw new IllegalArgumentException(ONE_VALUE + ", and this has none");
       }
-      Object value = read(parser);
+      Object value = read(parser, strict);
       if (parser.nextToken() != null) {
         throw new IllegalArgumentException(ONE_VALUE + ", and this has several");
       }
@@ -67,10 +68,10 @@ final class JsonText {
         .replaceFirst("(?s)(: enable `| \\(for \\w+ starting at| \\(not recognized as).*", "");
   }
 
-  private static Object read(JsonParser parser) throws IOException {
+  private static Object read(JsonParser parser, boolean strict) throws IOException {
     return switch (parser.currentToken()) {
-      case START_OBJECT -> readObject(parser);
-      case START_ARRAY -> readArray(parser);
+      case START_OBJECT -> readObject(parser, strict);
+      case START_ARRAY -> readArray(parser, strict);
       case VALUE_STRING -> parser.getText();
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> readNumber(parser);
       case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
@@ -78,19 +79,27 @@ final class JsonText {
     };
   }
 
-  private static Map<String, Object> readObject(JsonParser parser) throws IOException {
+  private static Map<String, Object> readObject(JsonParser parser, boolean strict)
+      throws IOException {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
       parser.nextToken();
-      fields.put(name, read(parser));
+      int names = fields.size();
+      Object value = read(parser, strict);
+      Object earlier = fields.put(name, value);
+      if (strict && fields.size() == names && !Objects.equals(earlier, value)) {
+        throw new IllegalArgumentException(
+            "the field '%s' has two values; -D input.duplicate-fields=last takes the last"
+                .formatted(name));
+      }
     }
     return Collections.unmodifiableMap(fields);
   }
 
-  private static List<Object> readArray(JsonParser parser) throws IOException {
+  private static List<Object> readArray(JsonParser parser, boolean strict) throws IOException {
     List<Object> elements = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(read(parser));
+      elements.add(read(parser, strict));
     }
     return Collections.unmodifiableList(elements);
   }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A line of {@link InputKind#JSON_LINES}, or a value within it. The methods {@code as...} throw an
@@ -37,7 +38,13 @@ public final class JsonValue {
    * @throws IllegalArgumentException unless it is one value of JSON
    */
   public static JsonValue parse(String line) {
-    return new JsonValue(JsonText.parse(line), null, line);
+    return new JsonValue(JsonText.parse(line, false), null, line);
+  }
+
+  /** Parses a line, and also refuses an object that has one name with two different values. */
+  @InternalApi
+  public static JsonValue parseUnambiguous(String line) {
+    return new JsonValue(JsonText.parse(line, true), null, line);
   }
 
   /** A field of this object. It {@link #isNull} if it is missing, or if this is no object. */

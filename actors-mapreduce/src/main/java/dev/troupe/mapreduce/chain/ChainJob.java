@@ -7,10 +7,8 @@ import dev.troupe.mapreduce.task.TaskId;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The parameters, ids and folders by which a chain and its steps are submitted as jobs. */
-@InternalApi
 public final class ChainJob {
 
   /** The parameter with the chain's class. A job that has it is a chain. */

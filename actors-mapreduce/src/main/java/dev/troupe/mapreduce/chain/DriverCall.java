@@ -4,7 +4,6 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A driver's request to the registry. Each may be repeated.
@@ -12,13 +11,11 @@ import org.apache.pekko.annotation.InternalApi;
  * @param step counted from 1
  * @param hash of the step as the chain has described it
  */
-@InternalApi
 public record DriverCall(
     Kind kind, int step, long hash, Optional<JobSpec> spec, Optional<JobStatus> result, String why)
     implements KryoMessage {
 
   /** The requests. Unless said otherwise, the answer is the chain's status. */
-  @InternalApi
   public enum Kind implements KryoMessage {
     HEARTBEAT,
     /** Begins a step if it is new and has a spec. Answered with its status once it has begun. */

@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The user's name for a piece of work, by which a retry finds it.
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param digest a hash for each of the things that make it the same work. It is journaled, so every
  *     release must compute the same one
  */
-@InternalApi
 public record JobKey(String name, String digest) implements KryoMessage {
 
   /** The user's parameter. */
@@ -30,10 +28,7 @@ public record JobKey(String name, String digest) implements KryoMessage {
   /** The parameter with the digest of the work as the user has named it. */
   public static final String DIGEST = "job.key.digest";
 
-  /**
-   * The registry's answer to a job without inputs, which only asks for the work of its key. A
-   * registry of release 0.4 says so too, and then refuses the job itself for the upgrade.
-   */
+  /** The registry's answer to a job without inputs, which only asks for the work of its key. */
   public static final String UNUSED = "the job has no input";
 
   private static final int LONGEST = 200;

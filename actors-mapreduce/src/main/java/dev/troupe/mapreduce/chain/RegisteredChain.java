@@ -6,36 +6,26 @@ import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A chain that has not ended.
  *
- * @param steps all that have begun, by number, however short the registry's history is
+ * @param steps all that have begun, by number, however short the registry's history is; only the
+ *     latest if a command drives the chain, since nothing is replayed then
  */
-@InternalApi
-public record RegisteredChain(JobAccepted accepted, Driver driver, SortedMap<Integer, Step> steps)
+public record RegisteredChain(
+    JobAccepted accepted, ChainDriver driver, SortedMap<Integer, Step> steps)
     implements KryoMessage {
-
-  /**
-   * The one driver whose requests count.
-   *
-   * @param attempt its fencing token, counted from 1
-   * @param commits the step that becomes the output; 0 until that is decided
-   */
-  @InternalApi
-  public record Driver(int attempt, String node, int commits) implements KryoMessage {}
 
   /**
    * A step that has begun.
    *
    * @param ended empty while it runs
    */
-  @InternalApi
   public record Step(long hash, Optional<JobStatus> ended) implements KryoMessage {}
 
   public static RegisteredChain of(JobAccepted accepted) {
-    return new RegisteredChain(accepted, new Driver(0, "", 0), new TreeMap<>());
+    return new RegisteredChain(accepted, new ChainDriver(0, "", 0), new TreeMap<>());
   }
 
   public String id() {
@@ -44,6 +34,10 @@ public record RegisteredChain(JobAccepted accepted, Driver driver, SortedMap<Int
 
   public boolean waits() {
     return driver.attempt() == 0;
+  }
+
+  public boolean isOfCommand() {
+    return driver.attempt() == ChainDriver.COMMAND;
   }
 
   public boolean commits() {
@@ -55,12 +49,12 @@ public record RegisteredChain(JobAccepted accepted, Driver driver, SortedMap<Int
     return steps.isEmpty() ? 0 : steps.lastKey();
   }
 
-  public RegisteredChain with(Driver next) {
+  public RegisteredChain with(ChainDriver next) {
     return new RegisteredChain(accepted, next, steps);
   }
 
   public RegisteredChain with(int number, Step step) {
-    SortedMap<Integer, Step> next = new TreeMap<>(steps);
+    SortedMap<Integer, Step> next = isOfCommand() ? new TreeMap<>() : new TreeMap<>(steps);
     next.put(number, step);
     return new RegisteredChain(accepted, driver, next);
   }

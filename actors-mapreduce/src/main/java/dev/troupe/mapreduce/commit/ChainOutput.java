@@ -5,16 +5,15 @@ import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The output of a chain on a cluster. Its methods block, and may be repeated after a crash. */
-@InternalApi
 public final class ChainOutput {
   private final JobFiles files;
   private TableWrite write;
@@ -107,12 +106,20 @@ public final class ChainOutput {
     write = write.rewriting(Optional.of(rewrite));
   }
 
+  /** Gives the commit further parameters. */
+  public void tellCommit(Map<String, String> parameters) {
+    write = write.with(parameters);
+  }
+
   /** Refuses a step that asks for what only the whole chain can get. */
   public void check(JobSpec step) {
     WriteMode mode = WriteMode.of(step.parameters());
     if (mode != WriteMode.FAIL && mode != write.mode()) {
       throw new InvalidJobException(
           "a chain's step makes a new folder; give --mode " + mode.word() + " to the chain");
+    }
+    if (!RunRange.texts(write.parameters()).containsAll(RunRange.texts(step.parameters()))) {
+      throw new InvalidJobException("a chain's step makes a new folder; give --where to the chain");
     }
     Optional<String> log = TableWrite.logOf(step);
     if (log.isPresent() && !log.equals(write.log())) {
@@ -141,6 +148,7 @@ public final class ChainOutput {
             await(files.move(step, all + "/" + name, false));
           }
         });
+    await(files.makeFolder(all + "/" + ListingRules.OUTPUTS_MARK));
     await(files.move(all, write.table(), false));
   }
 

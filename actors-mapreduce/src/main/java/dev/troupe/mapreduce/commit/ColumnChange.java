@@ -2,8 +2,12 @@ package dev.troupe.mapreduce.commit;
 
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.Convert;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A column, or a field within one, in which a run differs from its table.
@@ -12,6 +16,9 @@ import java.util.List;
  * @param after null if the run lacks it
  */
 record ColumnChange(String path, Column before, Column after) {
+
+  private static final Set<Column.Kind> NUMBERS =
+      EnumSet.range(Column.Kind.INT, Column.Kind.DOUBLE);
 
   /** A column whose type is unknown differs from no other. */
   static List<ColumnChange> between(List<Column> table, List<Column> run) {
@@ -50,6 +57,26 @@ record ColumnChange(String path, Column before, Column after) {
         compare(path + "[]", before.child(i), after.child(i), changes);
       }
     }
+  }
+
+  /**
+   * Whether a column goes, or gets a type that the user has not named. One number may become
+   * another, as a conversion keeps its digits.
+   */
+  boolean isLoss(Map<String, String> parameters) {
+    return before != null
+        && (after == null
+            || !(before.isPlaceholder()
+                || (NUMBERS.contains(before.kind()) && NUMBERS.contains(after.kind()))
+                || Convert.namesType(parameters, path.split("[.\\[]", 2)[0])
+                || Convert.namesType(parameters, path)));
+  }
+
+  String loss() {
+    return after == null
+        ? "the input lacks the column " + path
+        : "the column %s is %s, and the input would make it %s (--type names a type)"
+            .formatted(path, type(before), type(after));
   }
 
   static String type(Column column) {

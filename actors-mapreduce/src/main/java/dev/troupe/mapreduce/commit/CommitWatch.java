@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Notices commits to the tables that some paths and patterns reach into. A listing takes many
@@ -22,7 +21,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param timeOf of a path; a constant for one that is missing
  */
-@InternalApi
 public record CommitWatch(List<String> inputs, Function<String, CompletionStage<Long>> timeOf) {
 
   /** After so many looks the table changes faster than it can be listed. */

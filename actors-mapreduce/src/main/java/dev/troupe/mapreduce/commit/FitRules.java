@@ -9,10 +9,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides whether a run's files may lie beside a table's. */
-@InternalApi
 public final class FitRules {
 
   /** Lets a run bring columns that the table lacks. */

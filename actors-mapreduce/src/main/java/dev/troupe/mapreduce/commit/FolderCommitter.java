@@ -6,21 +6,30 @@ import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.key.EarlierRun;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.FolderColumns;
+import dev.troupe.mapreduce.upkeep.Footers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Commits to a table that is nothing but the files in a folder. */
 final class FolderCommitter implements TableCommitter {
   /** dask and fastparquet read only the files that this one lists, so a commit deletes it. */
   private static final String SUMMARY = "/_metadata";
+
+  /** To count the rows of more files would keep the commit for too long. */
+  private static final int MAX_COUNTED_FILES = 10_000;
 
   @Override
   public String kind() {
@@ -74,7 +83,8 @@ final class FolderCommitter implements TableCommitter {
                 model.isEmpty()
                     ? completedStage(null)
                     : new LayoutCheck(write, model.get().layout())
-                        .ofWriter(files, write.writer().get()));
+                        .ofWriter(files, write.writer().get())
+                        .thenRun(() -> rangeOf(write, model.get().layout())));
   }
 
   /** All checks come after the version is read, so the merge fails if one of them is outdated. */
@@ -124,31 +134,109 @@ final class FolderCommitter implements TableCommitter {
     return (write.mode().keepsRows()
             ? TableModel.of(files, table)
             : TableModel.ifReadable(files, table))
-        .thenCombine(
-            TableModel.of(files, staged),
-            (theirs, ours) ->
-                new Layouts(theirs.map(TableModel::layout), ours.map(TableModel::layout)))
         .thenCompose(
-            both ->
-                new StagedFolders(files, table, staged)
-                    .rename(
-                        write.mode().keepsRows() ? both.typedFolders() : List.of(),
-                        write.rewrite().isPresent())
+            model ->
+                TableModel.of(files, staged)
                     .thenCompose(
-                        parts ->
-                            carryOut(
-                                files,
-                                write,
-                                table,
-                                parts,
-                                decide(write, state, table, parts, both.theirs(), both.ours()))));
+                        ours -> {
+                          Layouts both =
+                              new Layouts(
+                                  model.map(TableModel::layout), ours.map(TableModel::layout));
+                          return new StagedFolders(files, table, staged)
+                              .rename(
+                                  write.mode().keepsRows() ? both.typedFolders() : List.of(),
+                                  write.rewrite().isPresent())
+                              .thenCompose(
+                                  parts ->
+                                      carryOut(
+                                          files,
+                                          write,
+                                          table,
+                                          model,
+                                          parts,
+                                          decide(
+                                              write,
+                                              state,
+                                              table,
+                                              parts,
+                                              both.theirs(),
+                                              both.ours())));
+                        }));
   }
 
   private static CompletionStage<Optional<Map<String, Long>>> carryOut(
-      JobFiles files, TableWrite write, TableFiles table, TableFiles parts, Change change) {
-    return stageKeys(new KeyFolders(files, write), table, parts, change)
-        .thenCompose(keys -> merge(files, write, table, parts, keys))
-        .thenApply(merged -> merged ? Optional.of(change.notes()) : Optional.empty());
+      JobFiles files,
+      TableWrite write,
+      TableFiles table,
+      Optional<TableModel> model,
+      TableFiles parts,
+      Change change) {
+    Set<String> replaced = Set.copyOf(change.replaced());
+    Map<Boolean, List<FileTree.Entry>> goes =
+        table.all().stream()
+            .filter(file -> file.length() > 0)
+            .collect(
+                Collectors.partitioningBy(
+                    file ->
+                        ReplaceRules.isWithin(
+                            file.path().substring(table.root().length()), replaced)));
+    return notes(files, write, table, parts, goes.get(true), change)
+        .thenCompose(
+            notes ->
+                stageKeys(new KeyFolders(files, write), table, parts, change)
+                    .thenCompose(
+                        keys ->
+                            new EmptyTable(files, table, parts)
+                                .stage(model, !goes.get(false).isEmpty())
+                                .thenCompose(
+                                    needless -> merge(files, write, table, parts, keys, needless)))
+                    .thenApply(merged -> merged ? Optional.of(notes) : Optional.empty()));
+  }
+
+  private static CompletionStage<Map<String, Long>> notes(
+      JobFiles files,
+      TableWrite write,
+      TableFiles table,
+      TableFiles parts,
+      List<FileTree.Entry> gone,
+      Change change) {
+    Set<Map<String, String>> written =
+        parts.all().stream()
+            .map(part -> FolderColumns.of(parts.folderOf(part) + "/"))
+            .collect(Collectors.toSet());
+    boolean counts = gone.size() <= MAX_COUNTED_FILES;
+    return Batches.flatMap(
+            write.rewrite().isPresent() ? List.of() : gone,
+            file ->
+                (counts ? rowsOf(files, file) : completedStage(OptionalLong.empty()))
+                    .thenApply(
+                        rows ->
+                            List.of(
+                                new Replaced(
+                                    table.folderOf(file).replaceFirst("^/", ""),
+                                    file.length(),
+                                    rows,
+                                    written.contains(
+                                        FolderColumns.of(table.folderOf(file) + "/"))))))
+        .thenCompose(
+            all -> {
+              Map<String, Long> notes = Replaced.notes(write, all);
+              notes.putAll(change.notes());
+              return CommitNotes.save(files, write, notes).thenApply(saved -> notes);
+            });
+  }
+
+  /** A damaged file must not keep a run from replacing it. */
+  private static CompletionStage<OptionalLong> rowsOf(JobFiles files, FileTree.Entry file) {
+    return EmptyTable.isItsPart(file.path())
+        ? completedStage(OptionalLong.of(0))
+        : !file.path().endsWith(".parquet")
+            ? completedStage(OptionalLong.empty())
+            : completedStage(file)
+                .thenCompose(one -> Footers.of(files, one.path(), one.length()))
+                .handle(
+                    (facts, failure) ->
+                        failure == null ? OptionalLong.of(facts.rows()) : OptionalLong.empty());
   }
 
   private static CompletionStage<KeyFolders.Upkeep> stageKeys(
@@ -189,14 +277,30 @@ final class FolderCommitter implements TableCommitter {
       var unused = ReplaceRules.withOtherSpellings(write, now.keySet(), newFolders, strings);
       return new Change(gone, Map.of());
     }
-    List<String> replaced =
-        ReplaceRules.replaced(write, now.keySet(), parts.digests().keySet(), strings);
-    ReplaceRules.checkUnchanged(write, replaced, TableFiles.digestsOf(state), now);
-    if (check.isPresent() && !write.mode().keepsRows()) {
-      return new Change(replaced, CommitNotes.changes(theirs.orElseThrow(), ours.orElseThrow()));
+    SortedMap<String, String> before = TableFiles.digestsOf(state);
+    Set<String> written = parts.digests().keySet();
+    if (write.mode().keepsRows()) {
+      check.ifPresent(it -> it.check(ours.orElseThrow()));
     }
-    check.ifPresent(it -> it.check(ours.orElseThrow()));
+    List<String> replaced =
+        theirs
+            .or(() -> ours)
+            .flatMap(layout -> rangeOf(write, layout))
+            .map(
+                range ->
+                    ReplaceRules.replaced(
+                        write, range, before.keySet(), now.keySet(), written, strings))
+            .orElseGet(() -> ReplaceRules.replaced(write, now.keySet(), written, strings));
+    ReplaceRules.checkUnchanged(write, replaced, before, now);
+    if (check.isPresent() && !write.mode().keepsRows()) {
+      return new Change(
+          replaced, CommitNotes.changes(write, theirs.orElseThrow(), ours.orElseThrow()));
+    }
     return new Change(replaced, Map.of());
+  }
+
+  private static Optional<RunRange> rangeOf(TableWrite write, Layout layout) {
+    return RunRange.of(write, layout.folders(), layout.columns().orElse(List.of()));
   }
 
   private static CompletionStage<Boolean> merge(
@@ -204,14 +308,16 @@ final class FolderCommitter implements TableCommitter {
       TableWrite write,
       TableFiles table,
       TableFiles parts,
-      KeyFolders.Upkeep keys) {
+      KeyFolders.Upkeep keys,
+      List<String> needless) {
     return files
         .merge(
             new FolderMerge(
                 parts.root(),
                 write.table(),
                 Optional.of(table.version()),
-                Stream.concat(keys.replaced().stream(), Stream.of(SUMMARY))
+                Stream.of(keys.replaced(), needless, List.of(SUMMARY))
+                    .flatMap(List::stream)
                     .map(folder -> write.table() + folder)
                     .toList(),
                 keys.kept(),

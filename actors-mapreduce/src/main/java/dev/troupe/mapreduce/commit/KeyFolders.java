@@ -90,7 +90,7 @@ record KeyFolders(JobFiles files, TableWrite write) {
                 own.addAll(
                     RunRecords.of(name, InputDigest.in(write.parameters()), parts.pathsIn(""))));
     if (write.key().isPresent()) {
-      own.add(name().orElseThrow()); // all that earlier releases look for
+      own.add(name().orElseThrow()); // tells that the run has taken effect
     }
     return make(parts.root(), own)
         .thenCompose(

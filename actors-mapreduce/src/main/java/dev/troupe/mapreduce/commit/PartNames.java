@@ -4,13 +4,11 @@ import dev.troupe.mapreduce.api.Steps;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The names of a table's parts, such as {@code part-m-00000-3fa9c1d2e0b7-14.parquet}. The tag tells
  * the run. The number behind it is the {@link Layout#width} of its columns, if they are known.
  */
-@InternalApi
 public final class PartNames {
   static final int TAG_LENGTH = 12;
 

@@ -54,6 +54,29 @@ final class ReplaceRules {
     return withOtherSpellings(write, there, written, strings);
   }
 
+  /** Likewise for a run that states its range. That may have gained or lost folders meanwhile. */
+  static List<String> replaced(
+      TableWrite write,
+      RunRange range,
+      Set<String> before,
+      Set<String> there,
+      Set<String> written,
+      Set<String> strings) {
+    Set<String> all = new TreeSet<>(before);
+    all.addAll(there);
+    SortedSet<String> replaced =
+        new TreeSet<>(write.mode() == WriteMode.APPEND ? List.of() : range.among(all));
+    replaced.addAll(replaced(write, there, written, strings));
+    range.checkFolders(written);
+    return List.copyOf(replaced);
+  }
+
+  /** Whether a file or folder is one of the replaced paths, or lies in one. */
+  static boolean isWithin(String path, Set<String> replaced) {
+    return replaced.contains(path)
+        || (!path.isEmpty() && isWithin(path.substring(0, path.lastIndexOf('/')), replaced));
+  }
+
   /** The written folders, and the table's that have their values. Refuses one that only may. */
   static List<String> withOtherSpellings(
       TableWrite write, Set<String> there, Set<String> written, Set<String> strings) {

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps a pipeline from joining two versions of a table. The planner of the first stage that reads
  * an input notes its version in the pipeline's folder, and those of later stages compare.
  */
-@InternalApi
 public final class RereadInputs {
 
   /** With an input's position in a stage: another stage reads it too. */

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Turns an append into the replacement of some files, which go in the same step.
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param filter tells the folders in which the run has looked for rows
  * @param metrics for the table's history, with the names that Spark gives them
  */
-@InternalApi
 public record Rewrite(
     Operation operation,
     TableState read,
@@ -25,7 +23,6 @@ public record Rewrite(
     Map<String, Long> metrics) {
 
   /** With the names that Delta Lake's history has for them. */
-  @InternalApi
   public enum Operation {
     DELETE,
     MERGE,

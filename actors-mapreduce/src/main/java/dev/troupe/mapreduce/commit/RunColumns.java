@@ -15,10 +15,8 @@ import dev.troupe.mapreduce.task.table.OutputColumns;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Foresees the columns that a run will add to a table. */
-@InternalApi
 public final class RunColumns {
 
   private RunColumns() {}

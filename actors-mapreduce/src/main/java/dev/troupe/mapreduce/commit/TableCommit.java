@@ -17,13 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes a run through the two steps of its commit, each of which may be repeated after a crash. The
  * stages fail with a {@link JobFilesException}, which lasts if the run is refused.
  */
-@InternalApi
 public record TableCommit(JobFiles files, TableWrite write) {
 
   /** The counter of a run that has nothing to do. */
@@ -42,7 +40,6 @@ public record TableCommit(JobFiles files, TableWrite write) {
    *
    * @param state empty if the run has taken effect before
    */
-  @InternalApi
   public record Begun(Optional<String> state) {
 
     public boolean isRepeat() {
@@ -67,7 +64,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
 
   /** Refuses an output that is in the way. */
   public CompletionStage<Done> checkFree() {
-    CompletionStage<Done> placed = OutputPlace.check(files, write);
+    CompletionStage<Done> placed = refusing(checkPossible());
     if (write.mode() != WriteMode.FAIL) {
       return placed;
     }
@@ -80,6 +77,12 @@ public record TableCommit(JobFiles files, TableWrite write) {
               }
               return Done.getInstance();
             });
+  }
+
+  private CompletionStage<Done> checkPossible() {
+    return completedStage(write)
+        .thenAccept(RunRange::checkPossible)
+        .thenCompose(good -> OutputPlace.check(files, write));
   }
 
   /** Says that an output is in the way, and what to do. */
@@ -100,7 +103,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
   /** For a run that makes more than a {@link TableWrite#isNewFolder() new folder}. */
   public CompletionStage<Begun> begin() {
     return refusing(
-        OutputPlace.check(files, write)
+        checkPossible()
             .thenCompose(good -> Unconfirmed.isRepeat(files, write))
             .thenCompose(
                 repeat ->
@@ -129,13 +132,13 @@ public record TableCommit(JobFiles files, TableWrite write) {
    *
    * @param begun the path of the file with what {@link #begin} has found
    * @param staged a folder that nothing is written to any more
-   * @return its {@link CommitNotes}; none if it was done before
+   * @return its {@link CommitNotes}
    */
   public CompletionStage<Map<String, Long>> commit(String begun, String staged) {
     return refusing(
             files
                 .exists(write.receipt())
-                .thenCompose(done -> done ? noNotes() : commitAnew(begun, staged)))
+                .thenCompose(done -> done ? savedNotes() : commitAnew(begun, staged)))
         .exceptionallyCompose(this::unlessMerged);
   }
 
@@ -143,11 +146,15 @@ public record TableCommit(JobFiles files, TableWrite write) {
     return completedStage(Map.of());
   }
 
+  private CompletionStage<Map<String, Long>> savedNotes() {
+    return CommitNotes.saved(files, write);
+  }
+
   /** An earlier request may have arrived meanwhile, which makes all later steps fail. */
   private CompletionStage<Map<String, Long>> unlessMerged(Throwable failure) {
     return files
         .exists(write.receipt())
-        .thenCompose(done -> done ? noNotes() : CompletableFuture.failedStage(failure));
+        .thenCompose(done -> done ? savedNotes() : CompletableFuture.failedStage(failure));
   }
 
   private CompletionStage<Map<String, Long>> commitAnew(String path, String staged) {

@@ -9,13 +9,11 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Commits to one kind of table. Kinds with a log are services of modules of their own. No method
  * blocks; a refusal is an {@link InvalidJobException} in the stage.
  */
-@InternalApi
 public interface TableCommitter {
 
   /** The value of {@code output.kind} that asks for it. */

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -36,6 +37,7 @@ record TableFiles(String root, FolderVersion version, List<FileTree.Entry> all) 
   }
 
   private static TableFiles of(String root, FolderVersion version, InputListing found) {
+    ListingRules.checkOneTable(found);
     if (found.files().stream().anyMatch(file -> file.path().equals(root))) {
       throw new InvalidJobException("the output " + root + " is a file, not a folder");
     }
@@ -46,7 +48,9 @@ record TableFiles(String root, FolderVersion version, List<FileTree.Entry> all) 
               .formatted(
                   table.folder(),
                   table.format(),
-                  table.format().startsWith("Delta") ? "; -D output.kind=delta writes to it" : ""));
+                  table.format().startsWith("Delta")
+                      ? "; -D output.kind=delta writes to it, as does --to delta"
+                      : ""));
     }
     return new TableFiles(root, version, found.files());
   }

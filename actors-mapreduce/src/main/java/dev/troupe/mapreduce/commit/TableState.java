@@ -4,6 +4,7 @@ import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.Column;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A table at one moment, whether it is plain or has a log.
@@ -27,7 +27,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param definition differs if the table's columns have changed, or it was made anew
  * @param complete the columns that the log knows to have a value in each row
  */
-@InternalApi
 public record TableState(
     String path,
     String format,
@@ -48,7 +47,6 @@ public record TableState(
    * @param deleted how many rows its deletion vector has
    * @param vectorBytes the length of that vector
    */
-  @InternalApi
   public record File(
       String path,
       long bytes,
@@ -93,6 +91,7 @@ public record TableState(
   }
 
   private static TableFiles plainFiles(String path, InputListing found) {
+    ListingRules.checkOneTable(found);
     if (!found.tables().isEmpty()) {
       LoggedTable other = found.tables().get(0);
       throw new InvalidJobException(

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Describes how a job or a chain writes its output.
@@ -33,7 +32,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param writer the job that writes the rows; unknown for a chain that picks its result at the end
  * @param rewrite only a chain that commits in the process that has started it has one
  */
-@InternalApi
 public record TableWrite(
     String table,
     String folder,

@@ -14,13 +14,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Records an append in its table until the command that has started it has seen it succeed. If that
  * command dies, its repetition finds the record and appends nothing, though the user gave no key.
  */
-@InternalApi
 public final class Unconfirmed {
 
   /** Stands for the command's job, parameters and input files. */

@@ -4,10 +4,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Says what a run does to an output that exists. */
-@InternalApi
 public enum WriteMode {
   FAIL,
   APPEND,
@@ -17,13 +15,18 @@ public enum WriteMode {
 
   public static final String PARAMETER = "output.mode";
 
+  /** Follows the word of a mode whose run states its range. */
+  public static final String RANGED = " within a range";
+
   /** Of any other value, which may be a parameter of the job's own, it is {@link #FAIL}. */
   public static WriteMode of(Map<String, String> parameters) {
     return named(parameters.get(PARAMETER)).orElse(FAIL);
   }
 
   public static Optional<WriteMode> named(String word) {
-    return Stream.of(values()).filter(mode -> mode.word().equals(word)).findFirst();
+    return Stream.of(values())
+        .filter(mode -> mode.word().equals(word) || (mode.word() + RANGED).equals(word))
+        .findFirst();
   }
 
   /** Says that a word is no mode. */

@@ -2,11 +2,9 @@ package dev.troupe.mapreduce.coordinator;
 
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.task.AttemptId;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Observes the attempts of a coordinator, whose decisions never depend on it. */
 @FunctionalInterface
-@InternalApi
 public interface AttemptListener {
 
   /**

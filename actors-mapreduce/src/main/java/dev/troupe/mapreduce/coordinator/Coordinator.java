@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.coordinator;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.JobSnapshot;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
@@ -12,28 +13,33 @@ import dev.troupe.mapreduce.MastersBehavior;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.coordinator.JobState.Committing;
 import dev.troupe.mapreduce.coordinator.JobState.Ended;
+import dev.troupe.mapreduce.coordinator.JobState.Idle;
 import dev.troupe.mapreduce.coordinator.JobState.Mapping;
 import dev.troupe.mapreduce.coordinator.JobState.Reducing;
 import dev.troupe.mapreduce.coordinator.JobState.Running;
 import dev.troupe.mapreduce.coordinator.ReportReader.Draft;
+import dev.troupe.mapreduce.migration.FirstRun;
+import dev.troupe.mapreduce.migration.RestartedJobs;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.storage.OutputCommit;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.StashGuard;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -51,7 +57,6 @@ import org.slf4j.LoggerFactory;
  * tasks are done, and where their output is, is journalled; who runs what, it learns from the
  * workers. So it goes on after its own crash, where the paper's master begins anew.
  */
-@InternalApi
 public final class Coordinator
     extends MastersBehavior<Coordinator.Command, OfCoordinator, JobState> {
 
@@ -74,9 +79,8 @@ public final class Coordinator
   /** A user has waited too long for a slot, so the youngest of these attempts is to stop. */
   public record GiveWay(List<AttemptId> among) implements Command, StashGuard.Droppable {}
 
-  private enum Begin implements Command {
-    INSTANCE
-  }
+  /** Begins a run, with the events that stand of a restarted job. */
+  private record Begin(List<OfCoordinator> inherited) implements Command {}
 
   private enum Check implements Command {
     INSTANCE
@@ -121,10 +125,8 @@ public final class Coordinator
     this.setup = setup;
   }
 
-  /** The events of each format have a journal of their own. */
   private static String persistenceId(Setup setup) {
-    String format = setup.isCurrent() ? "-format-" + setup.format() : "";
-    return "mapreduce-coordinator-" + setup.number() + format;
+    return "mapreduce-coordinator-" + setup.number() + "-format-" + JobFormat.OF_JOBS;
   }
 
   public static Behavior<Command> create(Setup setup) {
@@ -134,7 +136,7 @@ public final class Coordinator
 
   @Override
   public JobState emptyState() {
-    return JobState.of(new State(setup.isCurrent()), setup);
+    return JobState.of(new State(), setup);
   }
 
   @Override
@@ -153,7 +155,7 @@ public final class Coordinator
               moving = false;
               // Here, as a restart after a failure of the journal ends all timers.
               timers.startTimerWithFixedDelay(Check.INSTANCE, setup.settings().checkInterval());
-              context.getSelf().tell(Begin.INSTANCE);
+              begin(state);
             })
         .build();
   }
@@ -168,14 +170,15 @@ public final class Coordinator
   @Override
   public SnapshotAdapter<JobState> snapshotAdapter() {
     return snapshots(
-        state -> state.progress.toSnapshot(), saved -> JobState.of(State.ofSnapshot(saved), setup));
+        state -> state.progress.toSnapshot(),
+        saved -> JobState.of(State.of((JobSnapshot) saved), setup));
   }
 
   @Override
   public CommandHandler<Command, OfCoordinator, JobState> commandHandler() {
     // The first handler that matches takes the command.
     CommandHandlerBuilder<Command, OfCoordinator, JobState> handlers = newCommandHandlerBuilder();
-    handlers.forAnyState().onCommand(Begin.class, (state, begin) -> onBegin(state));
+    handlers.forAnyState().onCommand(Begin.class, this::onBegin);
     handlers
         .forState(state -> scheduler == null)
         .onCommand(Seen.class, this::postpone)
@@ -228,8 +231,24 @@ public final class Coordinator
 
   // ---- its own life
 
-  private Effect<OfCoordinator, JobState> onBegin(JobState before) {
-    return journal(before, List.of(new CoordinatorBegan(setup.job())))
+  private void begin(JobState state) {
+    ActorRef<Command> self = context.getSelf();
+    if (state instanceof Idle && RestartedJobs.is(setup.spec())) {
+      context.spawnAnonymous(
+          FirstRun.read(
+              setup.number(),
+              setup.job(),
+              setup.spec().reducers(),
+              events -> self.tell(new Begin(events))));
+    } else {
+      self.tell(new Begin(List.of()));
+    }
+  }
+
+  private Effect<OfCoordinator, JobState> onBegin(JobState before, Begin begin) {
+    List<OfCoordinator> events = new ArrayList<>(begin.inherited());
+    events.add(0, new CoordinatorBegan(setup.job()));
+    return journal(before, events)
         .thenRun(
             state -> {
               scheduler = new Scheduler(setup, state.progress);
@@ -406,7 +425,9 @@ public final class Coordinator
       return finish(state, "");
     }
     return JobFilesException.isLasting(moved.failure())
-        ? finish(state, "the result cannot be put in its place: " + moved.failure().getMessage())
+        ? finish(
+            state,
+            "the result cannot be put in its place: " + JobFilesException.text(moved.failure()))
         : Effect().none(); // again with the next check
   }
 

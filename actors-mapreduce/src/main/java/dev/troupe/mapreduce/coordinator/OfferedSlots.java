@@ -59,8 +59,8 @@ final class OfferedSlots {
     String node = worker.worker().node();
     Offer offer = offers.get(node);
     int free = offer == null ? worker.freeSlots() : Math.min(worker.freeSlots(), offer.slots());
-    if (kind == Kind.MAP || !setup.isCurrent()) {
-      return free - count(node, all -> !all.isSeen() && (all.is(kind) || !setup.isCurrent()));
+    if (kind == Kind.MAP) {
+      return free - count(node, all -> !all.isSeen() && all.is(kind));
     }
     int reducing = count(node, all -> all.is(kind) && all.runs());
     if (offer == null) {

@@ -2,10 +2,7 @@ package dev.troupe.mapreduce.coordinator;
 
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptReport.MissingOutput;
-import dev.troupe.mapreduce.MapOutput;
-import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsMoved;
 import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -17,8 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * The coordinator's part of the shuffle: it tells reduce tasks where map output is, and decides
- * which output is lost (§3.2, §3.3). In the current format it names nodes ({@link OutputNodes}); in
- * that of release 0.2 it names each map task's output with its length.
+ * which output is lost (§3.2, §3.3). It names only nodes ({@link OutputNodes}).
  */
 final class OutputDirectory {
 
@@ -51,28 +47,10 @@ final class OutputDirectory {
 
   /** Whether reduce tasks may begin though map tasks run. */
   boolean isWorthFetching() {
-    return setup.isCurrent() && nodes.announced() > 0;
+    return nodes.announced() > 0;
   }
 
   // ---- where output is
-
-  /** What a reduce task is told with its order, in the order of the map tasks. */
-  List<MapOutput> of(int reduce) {
-    return setup.isCurrent()
-        ? List.of()
-        : state.maps().values().stream()
-            .filter(done -> done.lengths()[reduce] > 0)
-            .map(done -> output(done, reduce))
-            .toList();
-  }
-
-  private static MapOutput output(MapFinished done, int reduce) {
-    return new MapOutput(
-        done.map(),
-        done.attempt(),
-        done.worker().of(MapReduceActors.OUTPUTS),
-        done.lengths()[reduce]);
-  }
 
   /** Reduce tasks hear of a new round at once, not with their workers' next reports. */
   void tellNews(TaskTable tasks) {
@@ -94,17 +72,6 @@ final class OutputDirectory {
   void answer(Address worker, AttemptReport reduce) {
     if (reduce.fetches()) {
       tellNodes(worker, reduce.id(), reduce.known());
-    } else if (!setup.isCurrent()) {
-      List<MapOutput> moved = new ArrayList<>();
-      for (MissingOutput missing : reduce.missing()) {
-        MapFinished done = state.maps().get(missing.map());
-        if (done != null && done.attempt() != missing.attempt()) {
-          moved.add(output(done, reduce.id().task().number()));
-        }
-      }
-      if (!moved.isEmpty()) {
-        setup.network().send(worker, new OutputsMoved(reduce.id(), moved));
-      }
     }
   }
 
@@ -129,21 +96,15 @@ final class OutputDirectory {
     List<MapFinished> missed = new ArrayList<>();
     for (MissingOutput missing : reduce.missing()) {
       MapFinished done = state.maps().get(missing.map());
-      if (done != null && hasLooked(reduce, missing, done)) {
+      if (done != null && nodes.isKnown(done.worker().node(), reduce.known())) {
         missed.add(done);
       }
     }
-    if (setup.isCurrent() && reduce.missing().size() >= AttemptReport.MOST_MISSING) {
+    if (reduce.missing().size() >= AttemptReport.MOST_MISSING) {
       // The list is cut: a node has lost too much to make it again in such small steps.
       return on(missed.stream().map(done -> done.worker().node()).collect(Collectors.toSet()));
     }
     return missed;
-  }
-
-  private boolean hasLooked(AttemptReport reduce, MissingOutput missing, MapFinished done) {
-    return setup.isCurrent()
-        ? nodes.isKnown(done.worker().node(), reduce.known())
-        : done.attempt() == missing.attempt();
   }
 
   /** Output that a failed reduce task has found damaged, unless it was made again since. */

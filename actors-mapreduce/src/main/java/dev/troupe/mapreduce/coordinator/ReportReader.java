@@ -58,13 +58,13 @@ final class ReportReader {
   void readReports() {
     while (scheduler.hasUnread() && bytes < FULL_BYTES) {
       WorkerReport report = scheduler.nextUnread();
-      for (AttemptReport attempt : report.attemptsOf(setup.isCurrent())) {
+      for (AttemptReport attempt : report.attempts()) {
         if (attempt.id().job().equals(setup.job())) {
           read(attempt, report);
         }
       }
-      // A coordinator of the other release has had the job in between.
-      for (AttemptReport attempt : report.attemptsOf(!setup.isCurrent())) {
+      // Those of a restarted job's first run would hold their slots for ever.
+      for (AttemptReport attempt : report.foreign()) {
         if (attempt.id().job().equals(setup.job())) {
           scheduler.settle(report.worker(), attempt.id(), false);
         }
@@ -131,13 +131,13 @@ final class ReportReader {
     int map = attempt.id().task().number();
     SortedMap<String, Long> counters = new TreeMap<>(attempt.counters());
     counters.put(Counters.LOCAL_MAPS, scheduler.isNear(map, worker.node()) ? 1L : 0L);
-    return new MapFinished(map, attempt.id().attempt(), worker, attempt.lengths(), counters);
+    return new MapFinished(map, attempt.id().attempt(), worker, new long[0], counters);
   }
 
   private void finished(AttemptReport attempt, OfCoordinator event) {
     settled.add(attempt.id().task());
     events.add(event);
-    bytes += 100L + Long.BYTES * (long) attempt.lengths().length;
+    bytes += 100;
     attempt.counters().keySet().forEach(name -> bytes += name.length() + Long.BYTES);
     answers.add(() -> scheduler.finished(attempt.id()));
   }

@@ -12,9 +12,11 @@ import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.coordinator.Rules.Assignment;
 import dev.troupe.mapreduce.coordinator.Rules.Free;
 import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
+import dev.troupe.mapreduce.migration.RestartedJobs;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskId.Kind;
 import dev.troupe.mapreduce.task.files.InputNotes;
@@ -137,7 +139,7 @@ final class Scheduler {
       withRoom.remove(report.worker().node());
     }
     Set<AttemptId> told = new HashSet<>();
-    report.attemptsOf(setup.isCurrent()).forEach(attempt -> told.add(attempt.id()));
+    report.attempts().forEach(attempt -> told.add(attempt.id()));
     for (Attempt attempt : tasks.on(report.worker().node())) {
       boolean overdue = attempt.isSeen() || now - attempt.sinceNanos() > twoReports().toNanos();
       if (attempt.life != report.life() || (overdue && !told.contains(attempt.id))) {
@@ -320,11 +322,9 @@ final class Scheduler {
 
   /** Gives map tasks to free slots. Reduce tasks that need none begin to fetch meanwhile. */
   void giveOutWhileMapping() {
-    boolean gaveMaps = giveOut(Kind.MAP, Kind.MAP);
+    giveOut(Kind.MAP, Kind.MAP);
     if (outputs.isWorthFetching()) {
       giveOut(Kind.REDUCE, Kind.MAP);
-    } else if (!setup.isCurrent() && !gaveMaps) {
-      makeWay();
     }
     outputs.tellNews(tasks);
   }
@@ -334,15 +334,16 @@ final class Scheduler {
     outputs.tellNews(tasks);
   }
 
-  private boolean giveOut(Kind kind, Kind phase) {
+  private void giveOut(Kind kind, Kind phase) {
     if (!waits(kind)) {
-      return false;
+      return;
     }
     boolean warmOnly = kind == Kind.REDUCE && sparesColdWorkers();
     List<Free> free = new ArrayList<>();
     for (String node : List.copyOf(mayBeFree.get(kind))) {
       WorkerReport worker = workers.report(node);
-      int room = withRoom.contains(node) ? slots.room(worker, kind, phase) : 0;
+      boolean fits = withRoom.contains(node) && RestartedJobs.mayRun(setup.spec(), worker.format());
+      int room = fits ? slots.room(worker, kind, phase) : 0;
       if (room <= 0) {
         mayBeFree.get(kind).remove(node);
       } else if (!warmOnly || !worker.cold() || outputs.nodes().contains(node)) {
@@ -358,7 +359,6 @@ final class Scheduler {
                 tasks.avoid(
                     new TaskId(kind, number), withRoom, setup.settings().patience(), now()));
     assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
-    return !assigned.isEmpty();
   }
 
   private boolean sparesColdWorkers() {
@@ -372,9 +372,9 @@ final class Scheduler {
   }
 
   private void run(TaskId task, Address worker) {
-    AttemptId id =
-        new AttemptId(
-            setup.job(), task, state.lives() * AttemptId.NUMBERS_OF_A_LIFE + tasks.nextTry(task));
+    int first =
+        RestartedJobs.firstAttempt(setup.spec()) + state.lives() * AttemptId.NUMBERS_OF_A_LIFE;
+    AttemptId id = new AttemptId(setup.job(), task, first + tasks.nextTry(task));
     begin(id, workers.report(worker.node()));
     List<Long> skip = state.trouble(task).skip(setup.spec().skipBadRecords());
     setup
@@ -383,33 +383,9 @@ final class Scheduler {
             worker,
             task.kind() == Kind.MAP
                 ? new RunMap(
-                    id, setup.spec(), setup.splits().get(task.number()), skip, setup.format())
+                    id, setup.spec(), setup.splits().get(task.number()), skip, JobFormat.OF_JOBS)
                 : new RunReduce(
-                    id,
-                    setup.spec(),
-                    outputs.of(task.number()),
-                    skip,
-                    setup.format(),
-                    total(Kind.MAP)));
-  }
-
-  /**
-   * In the format of release 0.2 a reduce task holds a slot while it fetches. Those that wait for
-   * lost map output must not hold the very slots in which it would be made again: the one that has
-   * least behind it gives way.
-   */
-  private void makeWay() {
-    List<Attempt> all = waits(Kind.MAP) ? tasks.all() : List.of();
-    if (all.stream().noneMatch(attempt -> attempt.is(Kind.MAP))) {
-      all.stream()
-          .filter(Attempt::misses)
-          .min(Comparator.comparingDouble(Attempt::part))
-          .ifPresent(
-              attempt -> {
-                settle(attempt.worker, attempt.id, false);
-                end(attempt, AttemptOutcome.STOPPED, "");
-              });
-    }
+                    id, setup.spec(), List.of(), skip, JobFormat.OF_JOBS, total(Kind.MAP)));
   }
 
   // ---- what people see

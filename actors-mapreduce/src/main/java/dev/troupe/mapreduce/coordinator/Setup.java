@@ -5,14 +5,12 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.share.Offer;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The job and the surroundings with which a coordinator starts.
@@ -20,19 +18,16 @@ import org.apache.pekko.annotation.InternalApi;
  * @param number of the coordinator; it names its journal, which its next job uses again
  * @param job the job's id
  * @param splits one for each map task
- * @param format of its journal and orders: {@link JobFormat#CURRENT}, or 0 for that of release 0.2
  * @param acceptedMillis time of day at which the job was accepted
  * @param registry is told regularly how the job stands, the last time again and again
  * @param attempts is told of each attempt that begins or ends
  * @param declined is told of offered slots that the job cannot use
  */
-@InternalApi
 public record Setup(
     int number,
     String job,
     JobSpec spec,
     List<Split> splits,
-    int format,
     long acceptedMillis,
     MapReduceSettings settings,
     NodeClock clock,
@@ -40,9 +35,4 @@ public record Setup(
     JobFiles files,
     ActorRef<JobStatus> registry,
     AttemptListener attempts,
-    Consumer<Offer> declined) {
-
-  boolean isCurrent() {
-    return format == JobFormat.CURRENT;
-  }
-}
+    Consumer<Offer> declined) {}

@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.CoordinatorSnapshot;
 import dev.troupe.mapreduce.JobSnapshot;
 import dev.troupe.mapreduce.JobSnapshot.MapsOn;
 import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
@@ -14,7 +12,6 @@ import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.TaskTrouble;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,14 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A coordinator's durable state: the tasks that are done, and where their output is (§3.2). It
  * changes by events alone.
  *
- * <p>In the current format it keeps under 100 bytes for a task: no lengths, and counters only as
- * sums. In that of release 0.2 it keeps the events whole, as that release's snapshots have them.
+ * <p>It keeps under 100 bytes for a task: no lengths, and counters only as sums.
  */
 final class State {
 
@@ -44,7 +42,6 @@ final class State {
   private static final long[] NO_LENGTHS = {};
   private static final SortedMap<String, Long> NO_COUNTERS = Collections.emptySortedMap();
 
-  private final boolean current;
   private final SortedMap<String, Long> sums = new TreeMap<>();
   private int letters;
 
@@ -58,14 +55,10 @@ final class State {
   /** Finished map tasks whose output is gone; what they have counted stays the job's. */
   private final SortedMap<Integer, MapFinished> lost = new TreeMap<>();
 
-  private final NavigableMap<Integer, ReduceFinished> reduces = new TreeMap<>();
+  private final SortedSet<Integer> reduces = new TreeSet<>();
   private final SortedMap<TaskId, TaskTrouble> troubles = new TreeMap<>();
   private int failures;
   private JobFinished end;
-
-  State(boolean current) {
-    this.current = current;
-  }
 
   /**
    * The state after an event: this one, or a new one for a new job. So the state before the first
@@ -74,7 +67,7 @@ final class State {
   State apply(OfCoordinator event) {
     if (event instanceof CoordinatorBegan began) {
       if (!began.job().equals(job)) {
-        State next = new State(current);
+        State next = new State();
         next.job = began.job();
         return next;
       }
@@ -97,14 +90,10 @@ final class State {
   /** A map task that runs again is counted once. */
   private void finish(MapFinished done) {
     lose(done.map());
-    MapFinished before = lost.remove(done.map());
-    if (before == null) {
-      count(done.counters());
-    } else if (!current) {
-      before.counters().forEach((name, amount) -> sums.merge(name, -amount, Long::sum));
+    if (lost.remove(done.map()) == null) {
       count(done.counters());
     }
-    maps.put(done.map(), current ? bare(done.map(), done.attempt(), done.worker()) : done);
+    maps.put(done.map(), bare(done.map(), done.attempt(), done.worker()));
   }
 
   private MapFinished bare(int map, int attempt, Address worker) {
@@ -113,8 +102,7 @@ final class State {
   }
 
   private void finish(ReduceFinished done) {
-    ReduceFinished kept = current ? new ReduceFinished(done.reduce(), NO_COUNTERS) : done;
-    if (reduces.putIfAbsent(done.reduce(), kept) == null) {
+    if (reduces.add(done.reduce())) {
       count(done.counters());
     }
   }
@@ -124,9 +112,8 @@ final class State {
         (name, amount) -> {
           if (sums.containsKey(name) || Counters.isOfEngine(name)) {
             sums.merge(name, amount, Long::sum);
-          } else if (InputWarnings.isWarning(name)) {
-            InputWarnings.add(sums, name, amount);
-          } else if (current && letters >= MOST_LETTERS_OF_COUNTERS) {
+
+          } else if (letters >= MOST_LETTERS_OF_COUNTERS) {
             sums.merge(LEFT_OUT, 1L, Long::sum);
           } else {
             sums.put(name, amount);
@@ -162,13 +149,12 @@ final class State {
   }
 
   /** Finished reduce tasks by number. */
-  SortedMap<Integer, ReduceFinished> reduces() {
+  SortedSet<Integer> reduces() {
     return reduces;
   }
 
   boolean isDone(TaskId task) {
-    Map<Integer, ?> done = task.kind() == TaskId.Kind.MAP ? maps : reduces;
-    return done.containsKey(task.number());
+    return (task.kind() == TaskId.Kind.MAP ? maps.keySet() : reduces).contains(task.number());
   }
 
   TaskTrouble trouble(TaskId task) {
@@ -194,27 +180,17 @@ final class State {
 
   // ---- snapshots
 
-  KryoMessage toSnapshot() {
-    return current
-        ? new JobSnapshot(
-            job,
-            lives,
-            byWorker(maps.values()),
-            byWorker(lost.values()),
-            List.copyOf(reduces.keySet()),
-            counters(),
-            List.copyOf(troubles.values()),
-            failures,
-            end)
-        : new CoordinatorSnapshot(
-            job,
-            lives,
-            List.copyOf(maps.values()),
-            List.copyOf(lost.values()),
-            List.copyOf(reduces.values()),
-            List.copyOf(troubles.values()),
-            failures,
-            end);
+  JobSnapshot toSnapshot() {
+    return new JobSnapshot(
+        job,
+        lives,
+        byWorker(maps.values()),
+        byWorker(lost.values()),
+        List.copyOf(reduces),
+        counters(),
+        List.copyOf(troubles.values()),
+        failures,
+        end);
   }
 
   private static List<MapsOn> byWorker(Collection<MapFinished> all) {
@@ -231,16 +207,16 @@ final class State {
         .toList();
   }
 
-  static State ofSnapshot(Object snapshot) {
-    return snapshot instanceof JobSnapshot saved ? of(saved) : of((CoordinatorSnapshot) snapshot);
-  }
-
-  private static State of(JobSnapshot saved) {
-    State state = new State(true);
-    state.restore(saved.job(), saved.lives(), saved.troubles(), saved.failures(), saved.end());
+  static State of(JobSnapshot saved) {
+    State state = new State();
+    state.job = saved.job();
+    state.lives = saved.lives();
+    saved.troubles().forEach(trouble -> state.troubles.put(trouble.task(), trouble));
+    state.failures = saved.failures();
+    state.end = saved.end();
     saved.maps().forEach(there -> state.restore(there, state.maps));
     saved.lost().forEach(there -> state.restore(there, state.lost));
-    saved.reduces().forEach(reduce -> state.finish(new ReduceFinished(reduce, NO_COUNTERS)));
+    state.reduces.addAll(saved.reduces());
     state.sums.putAll(saved.counters());
     state.letters =
         state.sums.keySet().stream()
@@ -250,28 +226,9 @@ final class State {
     return state;
   }
 
-  private static State of(CoordinatorSnapshot saved) {
-    State state = new State(false);
-    state.restore(saved.job(), saved.lives(), saved.troubles(), saved.failures(), saved.end());
-    saved.maps().forEach(state::finish);
-    saved.lost().forEach(state::finish);
-    saved.lost().forEach(done -> state.lose(done.map()));
-    saved.reduces().forEach(state::finish);
-    return state;
-  }
-
   private void restore(MapsOn there, Map<Integer, MapFinished> into) {
     for (int i = 0; i < there.maps().length; i++) {
       into.put(there.maps()[i], bare(there.maps()[i], there.attempts()[i], there.worker()));
     }
-  }
-
-  private void restore(
-      String job, int lives, List<TaskTrouble> troubles, int failures, JobFinished end) {
-    this.job = job;
-    this.lives = lives;
-    troubles.forEach(trouble -> this.troubles.put(trouble.task(), trouble));
-    this.failures = failures;
-    this.end = end;
   }
 }

@@ -67,10 +67,6 @@ final class TaskTable {
       return last == null ? 0 : last.part();
     }
 
-    boolean misses() {
-      return last != null && !last.missing().isEmpty();
-    }
-
     boolean fetches() {
       return last != null && last.fetches();
     }

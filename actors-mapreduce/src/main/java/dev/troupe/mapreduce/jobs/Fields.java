@@ -1,5 +1,8 @@
 package dev.troupe.mapreduce.jobs;
 
+import static dev.troupe.mapreduce.task.AbsentField.FIELD;
+import static dev.troupe.mapreduce.task.AbsentField.WITHOUT_FIELD;
+
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.InputKind;
@@ -12,12 +15,6 @@ import java.util.Map;
 
 /** What the built-in jobs look at in a row of CSV or a line of JSON: values, and never names. */
 final class Fields {
-
-  /** The parameter that names the one column or field to look at. */
-  static final String FIELD = "input.field";
-
-  /** The counter of lines of JSON in which that field is null or missing. */
-  static final String WITHOUT_FIELD = "records without the field";
 
   private Fields() {}
 

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.task.AbsentField;
 
 /**
  * All lines in the order of their code points. Each output file has a range of them, so that the
@@ -14,8 +15,9 @@ public final class Sort implements Job {
 
   @Override
   public void define(JobBuilder job) {
-    if (job.parameters().asMap().containsKey(Fields.FIELD)) {
-      throw new IllegalArgumentException("sort orders whole records, and takes no " + Fields.FIELD);
+    if (job.parameters().asMap().containsKey(AbsentField.FIELD)) {
+      throw new IllegalArgumentException(
+          "sort orders whole records, and takes no " + AbsentField.FIELD);
     }
     job.name("sort")
         .mapper(Fields.areInput(job) ? Records.class : Lines.class)

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.jobs;
 
-import dev.troupe.mapreduce.task.FormerRules;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ public final class Words {
         end++;
       }
       if (end < length && text.charAt(end) >= 0x80) {
-        at = FormerRules.holdHere() ? ofLetters(text, at, word) : ofUnicode(text, at, word);
+        at = ofUnicode(text, at, word);
       } else {
         for (; at < end; at += LONGEST) {
           word.accept(text.substring(at, Math.min(end, at + LONGEST)).toLowerCase(Locale.ROOT));
@@ -56,21 +55,6 @@ public final class Words {
 
   private static boolean isAsciiLetter(char c) {
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-  }
-
-  /** As {@link #ofUnicode}, by the rule of release 0.2: letters alone, and as they are written. */
-  private static int ofLetters(String text, int from, Consumer<String> word) {
-    int at = from;
-    for (int letters = 0;
-        letters < LONGEST && at < text.length() && Character.isLetter(text.codePointAt(at));
-        letters++) {
-      at = text.offsetByCodePoints(at, 1);
-    }
-    if (at == from) {
-      return text.offsetByCodePoints(from, 1);
-    }
-    word.accept(text.substring(from, at).toLowerCase(Locale.ROOT));
-    return at;
   }
 
   /** Passes on the letters that begin here, if any do, and returns where to go on. */

@@ -13,14 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A job with a key that the registry remembers as done.
  *
  * @param input its {@link InputDigest}, if that was recorded
  */
-@InternalApi
 public record DoneJob(JobStatus status, OptionalLong input) {
   /** The parameter with the inputs of work that is only asked for, with a NUL between them. */
   public static final String INPUTS = "job.key.inputs";

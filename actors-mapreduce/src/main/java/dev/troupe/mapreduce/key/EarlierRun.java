@@ -3,19 +3,16 @@ package dev.troupe.mapreduce.key;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableWrite;
 import java.util.OptionalLong;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A run that a command may be repeating.
  *
  * @param input its {@link InputDigest}, if that was recorded
  */
-@InternalApi
 public record EarlierRun(State state, OptionalLong input) {
   public static final EarlierRun NONE = new EarlierRun(State.ABSENT, OptionalLong.empty());
 
   /** Tells whether the table still has the run's rows. */
-  @InternalApi
   public enum State {
     /** There was no such run, or the table was deleted, or rolled back to a time before it. */
     ABSENT,

@@ -20,14 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One number for the content of a run's inputs. The inputs are dealt out to at most three fields,
  * so that a removed input neither counts as a change, nor hides one. A field is 0 if its inputs
  * have no file. Tables keep the number, so every release must compute the same.
  */
-@InternalApi
 public final class InputDigest {
   /** The planner's parameter. */
   public static final String PARAMETER = "job.key.input";

@@ -13,14 +13,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tells which files of a plain table hold the rows of each named run. A record is a name of the
  * form {@code RUN~INPUT~TAG~COUNT~FOLDERS}: so many files with that tag lie in these folders, of
  * which it has short digests. With too many for a name it has none, and counts in all folders.
  */
-@InternalApi
 public final class RunRecords {
   private static final String MARK = "~";
   private static final int FOLDER_DIGITS = 8;
@@ -108,7 +106,7 @@ public final class RunRecords {
         .toList();
   }
 
-  /** For a run that is known to have taken effect. One of an earlier release has no records. */
+  /** For a run that is known to have taken effect. It may have no records. */
   public EarlierRun find(String name) {
     Run run = runs.getOrDefault(name, new Run("", List.of()));
     return new EarlierRun(

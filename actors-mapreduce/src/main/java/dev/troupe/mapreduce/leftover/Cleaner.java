@@ -13,10 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Deletes the folders of ended jobs and of killed commands. It runs in the registry's actor. */
-@InternalApi
 public final class Cleaner<C> {
 
   /** Its messages to itself, which the registry hands back. */
@@ -107,9 +105,18 @@ public final class Cleaner<C> {
       sweep.watchAnew();
       return;
     }
-    for (String name : sweep.abandoned(swept.changes(), isPlanning.or(state::needsFolder))) {
+    Predicate<String> inUse =
+        isPlanning.or(state::needsFolder).or(name -> hasListsOfKnownJob(state, name));
+    for (String name : sweep.abandoned(swept.changes(), inUse)) {
       registry.getLog().info("Deleting {}, which its command has abandoned", JobPaths.folder(name));
       files.delete(JobPaths.folder(name));
     }
+  }
+
+  private static boolean hasListsOfKnownJob(RegistryState state, String name) {
+    return JobPaths.skippedBy(name)
+        .map(job -> ChainJob.chainOf(job).orElse(job))
+        .filter(job -> state.needsFolder(job) || state.ended(job).isPresent())
+        .isPresent();
   }
 }

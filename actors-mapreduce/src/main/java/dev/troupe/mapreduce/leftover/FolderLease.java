@@ -5,11 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /** A client's hold on a folder: it writes a file there again and again, so the sweep passes by. */
-@InternalApi
 public final class FolderLease implements AutoCloseable {
 
   /** Fixed, because a command does not know the registry's settings. */

@@ -14,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds the folders in {@link JobPaths#ROOT} whose clients have gone.
@@ -23,7 +22,6 @@ import org.apache.pekko.annotation.InternalApi;
  * and no client can renew its {@link FolderLease} while the cluster is down. So the registry must
  * also have watched the folder stay unchanged for a while.
  */
-@InternalApi
 public final class FolderSweep {
 
   /** Between two looks. */

@@ -7,12 +7,10 @@ import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The audit log's lines for jobs. They have no parameter of the user's, since it may be a secret.
  */
-@InternalApi
 public final class JobAudit {
 
   private JobAudit() {}

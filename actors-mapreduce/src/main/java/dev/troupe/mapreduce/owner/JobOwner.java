@@ -4,10 +4,8 @@ import dev.troupe.net.users.Login;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads and writes the owner in a job's id, such as {@code ann__sort-0123456789abcdef}. */
-@InternalApi
 public final class JobOwner {
 
   /** The system whose writers may run jobs. */

@@ -8,10 +8,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides whether a user's job may run. Its description may come from any program. */
-@InternalApi
 public final class OwnedJobRules {
 
   private static final int MOST_ATTEMPTS = 100;

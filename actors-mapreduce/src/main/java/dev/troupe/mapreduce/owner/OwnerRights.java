@@ -10,7 +10,6 @@ import dev.troupe.mapreduce.task.files.LoggedTable;
 import dev.troupe.net.users.Login;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A user's rights to GFS, with the folders of that user's jobs and chains.
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param job the one for which the registry, a coordinator or a worker acts; empty for the user's
  *     own commands and code
  */
-@InternalApi
 public record OwnerRights(Login user, Optional<String> job) implements PathRights {
 
   /** The planner keeps ids of files beside these, which workers trust. */
@@ -50,11 +48,12 @@ public record OwnerRights(Login user, Optional<String> job) implements PathRight
     }
     String name = path.substring(JobPaths.ROOT.length() + 1).split("/", 2)[0];
     String rest = path.substring(JobPaths.folder(name).length());
-    String id = ChainJob.owner(name);
+    Optional<String> skipper = JobPaths.skippedBy(name);
+    String id = skipper.orElse(ChainJob.owner(name));
     if (!JobOwner.controls(user, id)) {
       return use == Use.SEE && rest.isEmpty() && LoggedTable.isNameOfLog(name);
     }
-    boolean isChain = !id.equals(name);
+    boolean isChain = skipper.isEmpty() && !id.equals(name);
     return isChain
         || job.equals(Optional.of(id))
         || switch (use) {

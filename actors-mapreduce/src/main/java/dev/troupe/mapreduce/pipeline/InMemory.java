@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Runs a pipeline on lists, for its unit test. Its stages, tasks and checks are those of a local
- * run, in the calling thread and a temporary folder. Warnings go to standard error.
+ * run, in the calling thread and a temporary folder.
  */
 public final class InMemory {
   private InMemory() {}
@@ -47,11 +47,6 @@ public final class InMemory {
               ? "the pipeline has one output without a name; call InMemory.run"
               : "the pipeline names its outputs; call InMemory.runAll");
     }
-    return ListRun.run(
-        reviewed,
-        List.of(inputs),
-        given,
-        pipeline.getClass().getClassLoader(),
-        text -> System.err.println("warning: " + text)); // a test often has no log
+    return ListRun.run(reviewed, List.of(inputs), given, pipeline.getClass().getClassLoader());
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.plan.Node;
-import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Planner;
 import dev.troupe.mapreduce.pipeline.review.Review;
 import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
@@ -32,7 +31,7 @@ public final class Inputs {
   @InternalApi
   public static ReviewedPlan plan(Pipeline pipeline, int count, Parameters parameters) {
     String name = pipeline.getClass().getSimpleName();
-    Review review = new Review(pipeline);
+    Review review = new Review(pipeline, parameters);
     Output output;
     try {
       output = pipeline.define(new Inputs(count, parameters, review));
@@ -46,12 +45,14 @@ public final class Inputs {
       throw new InvalidJobException(name + ".define returns null, and not the result of write()");
     }
     review.returned(output);
-    Plan plan =
-        Planner.plan(
-            name.isEmpty() || pipeline.getClass().isSynthetic() ? "pipeline" : name,
-            output.goals(),
-            count);
-    return review.of(plan, parameters);
+    return review.of(
+        chance ->
+            Planner.plan(
+                name.isEmpty() || pipeline.getClass().isSynthetic() ? "pipeline" : name,
+                output.goals(),
+                count,
+                parameters.get("job.reducers", "").equals("1"),
+                chance));
   }
 
   /**
@@ -92,6 +93,7 @@ public final class Inputs {
   }
 
   private <T> Table<T> all(IntFunction<Table<T>> one) {
+    review.unitedInputs();
     List<Node> parts =
         IntStream.range(0, Math.max(1, count)).mapToObj(one).map(Table::node).toList();
     return new Table<>(new Node.Union(parts, parts.get(0).type()), false, review);

@@ -12,7 +12,7 @@ import dev.troupe.mapreduce.pipeline.type.CopiedByFields;
  * <p>Its functions run in tasks, perhaps more than once for a row, so their results must follow
  * from their arguments. The local variables and the fields of the pipeline that they use are
  * serialized once, when {@code define} has returned, and each task gets a copy. Static fields are
- * not.
+ * not. A random generator among them gets a seed of its own in each task.
  */
 public interface Pipeline extends Chain, CopiedByFields {
 

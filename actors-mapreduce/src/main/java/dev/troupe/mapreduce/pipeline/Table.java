@@ -206,7 +206,7 @@ public final class Table<T> {
             new JoinSide(node.type(), UserFunction.of(key)),
             new JoinSide(right.node.type(), UserFunction.of(rightKey)),
             result);
-    review.joined(join);
+    review.joined(join, node, right.node);
     return join;
   }
 

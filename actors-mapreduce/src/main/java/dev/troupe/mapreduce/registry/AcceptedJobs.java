@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
+import dev.troupe.mapreduce.JobFingerprint;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
@@ -18,10 +19,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
-import org.apache.pekko.annotation.InternalApi;
 
-/** Makes and reads the event for an accepted job, which holds its format and its packed splits. */
-@InternalApi
+/** Makes and reads the event for an accepted job, which holds its packed splits. */
 public final class AcceptedJobs {
 
   /** Of one job: less than the replicated journal takes in one write. */
@@ -30,63 +29,28 @@ public final class AcceptedJobs {
   /** Of all that run or wait: less than the serializer takes as one snapshot. */
   static final long MOST_BYTES_OF_ALL = 32 << 20;
 
-  /** Releases 0.3 to 0.5 have stored a map-only job with this reducer, and one reduce task. */
-  private static final String NO_REDUCER = "(map-only)";
-
   private AcceptedJobs() {}
 
   static JobAccepted of(String job, JobSpec spec, List<Split> splits, long millis) {
-    return new JobAccepted(job, spec, List.of(), millis, JobFormat.CURRENT, pack(splits));
-  }
-
-  /** The job as it is to run. */
-  static JobSpec spec(JobAccepted job) {
-    JobSpec stored = job.spec();
-    return stored.reducer().equals(NO_REDUCER) ? mapOnly(stored) : stored;
-  }
-
-  private static JobSpec mapOnly(JobSpec job) {
-    return new JobSpec(
-        job.name(),
-        job.mapper(),
-        "",
-        job.combiner(),
-        job.partitioner(),
-        job.input(),
-        job.output(),
-        job.inputs(),
-        job.outputFolder(),
-        0,
-        job.splitBytes(),
-        job.parameters(),
-        job.jar(),
-        job.attempts(),
-        job.silence(),
-        job.limit(),
-        job.heapMegabytes(),
-        job.skipBadRecords());
+    return new JobAccepted(
+        job, spec, List.of(), millis, JobFormat.OF_JOBS, pack(splits), JobFingerprint.UNKNOWN);
   }
 
   public static int mapTasks(JobAccepted job) {
-    return job.packed() == null ? job.splits().size() : ByteBuffer.wrap(job.packed()).getInt();
+    return ByteBuffer.wrap(job.packed()).getInt();
   }
 
   static List<Split> splits(JobAccepted job) {
-    return job.packed() == null ? job.splits() : unpack(job.packed());
+    return unpack(job.packed());
   }
 
   /** About how much room it takes in the journal. */
   static long bytes(JobAccepted job) {
     JobSpec spec = job.spec();
-    return bytes(job.splits())
-        + (job.packed() == null ? 0 : job.packed().length)
+    return job.packed().length
         + letters(spec.inputs())
         + letters(spec.parameters().keySet())
         + letters(spec.parameters().values());
-  }
-
-  private static long bytes(List<Split> splits) {
-    return letters(splits.stream().map(Split::path).toList()) + 4L * Long.BYTES * splits.size();
   }
 
   /** A letter outside ASCII takes up to three bytes. */
@@ -95,7 +59,7 @@ public final class AcceptedJobs {
   }
 
   /** Their number, and then deflated what each has that does not follow from the one before it. */
-  private static byte[] pack(List<Split> splits) {
+  public static byte[] pack(List<Split> splits) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(splits.size()).array());
     try (DataOutputStream out =
@@ -149,7 +113,7 @@ public final class AcceptedJobs {
     return splits;
   }
 
-  /** Behind all else, where the splits of release 0.3 end. */
+  /** Behind all else, so that a list may end without them. */
   private static void writeFileIds(List<Split> splits, DataOutputStream out) throws IOException {
     out.writeBoolean(true);
     long last = 0;
@@ -161,7 +125,7 @@ public final class AcceptedJobs {
 
   private static void readFileIds(List<Split> splits, DataInputStream in) throws IOException {
     if (in.read() < 0) {
-      return; // accepted by release 0.3
+      return; // the files are known by their paths alone
     }
     long id = 0;
     for (int i = 0; i < splits.size(); i++) {

@@ -12,17 +12,16 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegisteredJob;
 import dev.troupe.mapreduce.RegistryState;
-import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.key.DoneJob;
+import dev.troupe.mapreduce.migration.StageVersion;
+import dev.troupe.mapreduce.migration.Submissions;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
-import dev.troupe.mapreduce.task.JobFormatRules;
-import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.net.NodeClock;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +33,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides for the registry whether a submitted job is planned, and then whether it is accepted. */
-@InternalApi
 public final class Admission {
 
   /** What becomes of a job. */
@@ -61,16 +57,10 @@ public final class Admission {
   private final NodeClock clock;
   private final JobFiles files;
   private final KnownWorkers workers;
-  private final Supplier<Optional<String>> refusalOfNewJobs;
   private final Set<String> planning = new TreeSet<>();
 
   public Admission(
-      MapReduceSettings.Limits limits,
-      NodeClock clock,
-      JobFiles files,
-      KnownWorkers workers,
-      Supplier<Optional<String>> refusalOfNewJobs) {
-    this.refusalOfNewJobs = refusalOfNewJobs;
+      MapReduceSettings.Limits limits, NodeClock clock, JobFiles files, KnownWorkers workers) {
     this.limits = limits;
     this.clock = clock;
     this.files = files;
@@ -91,7 +81,7 @@ public final class Admission {
         .isPresent()) {
       return Optional.of("the nodes are not ready for users' jobs yet");
     }
-    if (ChainJob.chainOf(job).isPresent()) {
+    if (ChainJob.chainOf(job).filter(chain -> !state.isOfCommand(chain)).isPresent()) {
       return Optional.empty(); // the chains that wait may wait for this one
     }
     Map<String, Long> waiting = new TreeMap<>();
@@ -118,7 +108,7 @@ public final class Admission {
 
   /** Decides by the job's key; empty if it has none, or is the first with it. */
   public static Optional<Decision> byKey(RegistryState state, Submit submit) {
-    JobSpec spec = VersionMark.remove(submit.spec());
+    JobSpec spec = submit.spec();
     return JobKey.of(spec).flatMap(key -> byKey(state, key, spec, JobOwner.of(submit.job())));
   }
 
@@ -170,14 +160,15 @@ public final class Admission {
 
   public CompletionStage<JobPlan> plan(Submit submit, Optional<DoneJob> done) {
     planning.add(submit.job());
-    JobSpec spec = GivenInputs.restored(JobKey.withDigest(VersionMark.remove(submit.spec())));
+    JobSpec spec = Submissions.withPatterns(JobKey.withDigest(submit.spec()));
     String job = submit.job();
     boolean onlyAsks = done.isPresent() && spec.inputs().isEmpty();
     Optional<String> refusal =
         files
             .owner(job)
             .filter(user -> !onlyAsks)
-            .flatMap(user -> OwnedJobRules.refusal(user, spec).or(workers::whyNoneHasSandbox));
+            .flatMap(user -> OwnedJobRules.refusal(user, spec).or(workers::whyNoneHasSandbox))
+            .or(() -> StageVersion.refusal(spec, workers.clusterVersion()));
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(new JobPlan(null, List.of(), refusal.get()));
     }
@@ -243,12 +234,12 @@ public final class Admission {
     if (!plan.refusal().isEmpty()) {
       return new Refuse(false, plan.refusal());
     }
-    Optional<String> tooNew = refusalOfNewJobs.get().filter(why -> isTooNew(plan.spec()));
-    if (tooNew.isPresent()) {
-      return new Refuse(false, tooNew.get());
-    }
     String output = plan.spec().outputFolder();
-    if (state.underWay().anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {
+    // A command that was killed is listed a while longer, and must not keep its repeat out.
+    if (state
+        .underWay()
+        .filter(other -> !state.isOfCommand(other.job()))
+        .anyMatch(other -> isInTheWay(other.spec(), plan.spec()))) {
       return new Refuse(false, "another job writes to " + output);
     }
     if (ChainJob.is(plan.spec())) {
@@ -257,12 +248,6 @@ public final class Admission {
     JobAccepted accepted =
         AcceptedJobs.of(submit.job(), plan.spec(), plan.splits(), clock.wallMillis());
     return ifRoom(state, submit, accepted);
-  }
-
-  /** Release 0.5 opens the tables that new workers write, so those do not wait for the version. */
-  private boolean isTooNew(JobSpec job) {
-    return JobFormatRules.needsTables(job)
-        || (JobFormatRules.notesTypes(job) && workers.anyIsOld());
   }
 
   /** Deletes the jars and side files of a job that will not run. */
@@ -315,7 +300,7 @@ public final class Admission {
 
   private Optional<JobStarted> start(RegistryState state, JobAccepted job) {
     return state.freeCoordinator(limits.jobsAtOnce(), job).stream()
-        .mapToObj(number -> new JobStarted(job.job(), number))
+        .mapToObj(number -> new JobStarted(job.job(), number, null))
         .findFirst();
   }
 
@@ -327,8 +312,7 @@ public final class Admission {
   }
 
   private Decision ifRoom(RegistryState state, Submit submit, JobAccepted job) {
-    JobAccepted accepted =
-        job.withFingerprint(JobFingerprint.of(VersionMark.remove(submit.spec())));
+    JobAccepted accepted = job.withFingerprint(JobFingerprint.of(submit.spec()));
     long bytes = AcceptedJobs.bytes(accepted);
     if (bytes > AcceptedJobs.MOST_BYTES) {
       return new Refuse(

@@ -7,15 +7,12 @@ import dev.troupe.mapreduce.MapReduceMessage.Job;
 import dev.troupe.mapreduce.MapReduceMessage.Refused;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.RegistryState;
-import dev.troupe.mapreduce.VersionMark;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.net.Network;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells the registry's clients how their jobs stand, or why a request is refused. */
-@InternalApi
 public final class Answers {
 
   private final Network network;
@@ -67,7 +64,7 @@ public final class Answers {
 
   /** Answers a submission under an id that the registry knows. */
   public void toKnown(RegistryState state, Submit submit) {
-    if (state.isRepeat(submit.job(), VersionMark.remove(submit.spec()))) {
+    if (state.isRepeat(submit.job(), submit.spec())) {
       status(state, submit, submit.job());
     } else {
       refuse(

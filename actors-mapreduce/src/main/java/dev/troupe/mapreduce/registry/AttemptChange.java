@@ -4,7 +4,6 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An event of the {@link AttemptHistory}.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param task null if a new coordinator has taken over the job
  * @param millis time of day
  */
-@InternalApi
 public record AttemptChange(
     String job,
     TaskId task,

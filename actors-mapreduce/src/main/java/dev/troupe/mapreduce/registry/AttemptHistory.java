@@ -26,7 +26,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
  * Remembers when and where attempts ran, for the status page (§4.8). It has a journal of its own,
- * so no job waits for it, and a registry of an older release never meets its events.
+ * so no job waits for it.
  */
 final class AttemptHistory
     extends MastersBehavior<AttemptHistory.Command, AttemptChange, HistoryState> {

@@ -5,10 +5,10 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
-import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.net.users.Login;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class ChainRules {
 
   record Delete(String folder) implements Decision {}
 
-  record Commit(Driver driver) implements Decision {}
+  record Commit(ChainDriver driver) implements Decision {}
 
   record End(JobStatus result) implements Decision {}
 
@@ -83,7 +83,7 @@ final class ChainRules {
   }
 
   private static Decision onCommit(RegisteredChain chain, int step) {
-    Driver driver = chain.driver();
+    ChainDriver driver = chain.driver();
     if (chain.commits()) {
       return driver.commits() == step ? new Answer(chain.id()) : differs("returns another step");
     }
@@ -91,7 +91,7 @@ final class ChainRules {
     boolean done =
         known != null && known.ended().filter(end -> end.phase() == JobPhase.DONE).isPresent();
     return done
-        ? new Commit(new Driver(driver.attempt(), driver.node(), step))
+        ? new Commit(new ChainDriver(driver.attempt(), driver.node(), step))
         : new Fail("the chain returns a step that has not ended well");
   }
 
@@ -119,7 +119,7 @@ final class ChainRules {
         .sum();
   }
 
-  private static long bytes(JobStatus step) {
+  static long bytes(JobStatus step) {
     return BYTES_OF_A_STATUS
         + step.name().length()
         + step.error().length()

@@ -13,9 +13,10 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegisteredJob;
 import dev.troupe.mapreduce.RegistryState;
+import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
-import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -25,10 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Turns the requests and the losses of drivers into the registry's events. */
-@InternalApi
 public final class Chains {
 
   /**
@@ -45,6 +44,7 @@ public final class Chains {
   private final JobFiles files;
   private final JobStatuses standing;
   private final Drivers drivers;
+  private final KnownWorkers workers;
   private final int places;
 
   public Chains(
@@ -58,11 +58,49 @@ public final class Chains {
     this.network = network;
     this.files = files;
     this.standing = standing;
+    this.workers = workers;
     this.places = settings.limits().jobsAtOnce();
     this.drivers = new Drivers(clock, settings, workers);
   }
 
+  /** Whether the request comes too early to be decided. */
+  public boolean mustWait(FromDriver from) {
+    return from.attempt() == ChainDriver.COMMAND && workers.areAwaited();
+  }
+
+  private Outcome onCommand(RegistryState state, FromDriver from) {
+    RegisteredChain chain = state.chains().get(from.job());
+    List<OfRegistry> events = List.of();
+    if (chain == null) {
+      drivers.forget(from.job()); // a lost command that is back has the whole timeout again
+      // A registry of 0.6 would give such a chain a driver, and so run it a second time.
+      if (workers.clusterVersion() >= 7) {
+        events = CommandRules.open(state, from, files.owner(from.job()), clock.wallMillis());
+      }
+    } else if (chain.isOfCommand()) {
+      DriverCall call = from.call();
+      drivers.heard(chain, call);
+      if (call.kind() == DriverCall.Kind.COMMIT) {
+        events = List.of(CommandRules.driver(chain.id(), true));
+      } else if (call.kind() == DriverCall.Kind.FAILED) {
+        events = fail(state, chain, CommandRules.cut(call.why()));
+      } else if (call.kind() == DriverCall.Kind.END) {
+        events =
+            call.result()
+                .filter(CommandRules::isResult)
+                .map(result -> end(state, chain, result))
+                .orElse(events);
+      }
+    }
+    boolean listed =
+        !events.isEmpty() || state.isOfCommand(from.job()) || state.ended(from.job()).isPresent();
+    return new Outcome(events, Optional.of(from.job()).filter(id -> listed), Optional.empty());
+  }
+
   public Outcome onCall(RegistryState state, FromDriver from) {
+    if (from.attempt() == ChainDriver.COMMAND) {
+      return onCommand(state, from);
+    }
     ChainRules.Decision decision = ChainRules.onCall(state, from);
     if (decision instanceof ChainRules.Stale) {
       return new Outcome(List.of(), Optional.empty(), Optional.empty());
@@ -110,7 +148,7 @@ public final class Chains {
       events.addAll(JobStatuses.killing(step, now));
     }
     boolean doubtful = chain.commits() && result.phase() == JobPhase.FAILED;
-    JobStatus told = doubtful ? result.failed(result.error() + " (during its commit)") : result;
+    JobStatus told = doubtful ? result.failed(result.error() + CommandRules.IN_COMMIT) : result;
     events.add(new JobEnded(chain.id(), JobStatuses.ended(chain, told, now)));
     return events;
   }
@@ -125,6 +163,10 @@ public final class Chains {
       Optional<String> lostRight = files.owner(chain.id()).flatMap(OwnedJobRules::lostRight);
       if (lostRight.isPresent()) {
         events.addAll(fail(state, chain, lostRight.get()));
+      } else if (chain.isOfCommand()) {
+        if (CommandRules.isLost(state, chain, drivers.silence(chain))) {
+          events.addAll(fail(state, chain, CommandRules.LOST));
+        }
       } else if (drivers.needsDriver(chain)) {
         needy.add(chain);
       } else {
@@ -141,9 +183,10 @@ public final class Chains {
         events.addAll(fail(state, chain, hopeless.get()));
       } else if (node.isPresent()
           && OwnedJobRules.isWithinShare(chain.id(), nodes.keySet(), places)) {
-        Driver last = chain.driver();
+        ChainDriver last = chain.driver();
         events.add(
-            JobStarted.of(chain.id(), new Driver(last.attempt() + 1, node.get(), last.commits())));
+            JobStarted.of(
+                chain.id(), new ChainDriver(last.attempt() + 1, node.get(), last.commits())));
         drivers.replaced(chain);
         nodes.put(chain.id(), node.get());
       }

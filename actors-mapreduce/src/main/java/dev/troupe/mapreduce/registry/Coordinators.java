@@ -17,7 +17,6 @@ import dev.troupe.mapreduce.share.Preemption;
 import dev.troupe.mapreduce.share.Preemption.Claim;
 import dev.troupe.mapreduce.share.SlotAllocator;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
@@ -29,10 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The registry's children: a coordinator for each running job, and the history that they share. */
-@InternalApi
 public final class Coordinators<C> {
 
   /**
@@ -105,9 +102,8 @@ public final class Coordinators<C> {
         new Setup(
             number,
             job.job(),
-            AcceptedJobs.spec(job),
+            job.spec(),
             AcceptedJobs.splits(job),
-            Math.min(job.format(), JobFormat.CURRENT),
             job.millis(),
             settings,
             clock,
@@ -143,7 +139,7 @@ public final class Coordinators<C> {
   }
 
   private static Stream<Claim> claims(WorkerReport report) {
-    return Stream.concat(report.attempts().stream(), report.current().stream())
+    return report.attempts().stream()
         .filter(attempt -> attempt.state() == AttemptState.RUNNING && !attempt.fetches())
         .map(AttemptReport::id)
         .map(id -> new Claim(id, report.worker().node(), !report.queued().contains(id)));

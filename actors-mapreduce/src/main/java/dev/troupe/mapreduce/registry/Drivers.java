@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -89,6 +88,11 @@ final class Drivers {
     }
   }
 
+  Duration silence(RegisteredChain chain) {
+    long heard = of(chain).heardNanos;
+    return Duration.ofNanos(clock.monotonicNanos() - heard);
+  }
+
   boolean needsDriver(RegisteredChain chain) {
     Watch watch = of(chain);
     return chain.waits()
@@ -145,15 +149,9 @@ final class Drivers {
     }
     ToLongFunction<String> drivers = node -> taken.stream().filter(node::equals).count();
     int extra = isFirst ? FOR_FIRST_CHAINS : 0;
-    List<WorkerReport> able =
-        present().stream()
-            .filter(worker -> worker.slots() > 0)
-            .filter(worker -> worker.takesOwnerOf(chain.id()))
-            .toList();
-    // Only its driver finds out whether a chain's code needs the classes of this release.
-    boolean anyIsNew = able.stream().anyMatch(worker -> worker.format() >= JobFormat.TABLES);
-    return able.stream()
-        .filter(worker -> worker.format() >= JobFormat.TABLES || !anyIsNew)
+    return present().stream()
+        .filter(worker -> worker.slots() > 0)
+        .filter(worker -> worker.takesOwnerOf(chain.id()))
         .filter(
             w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()) + extra)
         .map(worker -> worker.worker().node())
@@ -174,6 +172,10 @@ final class Drivers {
 
   private List<WorkerReport> present() {
     return workers.heardWithin(settings.heartbeatInterval().multipliedBy(2));
+  }
+
+  void forget(String chain) {
+    watches.remove(chain);
   }
 
   void keepOnly(Collection<String> chains) {

@@ -6,10 +6,8 @@ import dev.troupe.mapreduce.share.RetentionRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The attempts of the latest jobs; the job that has been quiet for longest comes first. */
-@InternalApi
 public final class HistoryState {
 
   /** Older jobs are forgotten beyond so many attempts. It keeps a snapshot at about 1 MB. */

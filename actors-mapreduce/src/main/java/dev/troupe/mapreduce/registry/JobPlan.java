@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Looks a job over before anything of it runs.
@@ -28,7 +27,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param splits one for each map task
  * @param refusal why the job is not run; empty if it is
  */
-@InternalApi
 public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   /** Letters of all paths: each task is told the whole job, in one message. */

@@ -18,10 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Keeps the status that each running job's coordinator has last reported. */
-@InternalApi
 public final class JobStatuses {
 
   private final Map<String, JobStatus> latest = new HashMap<>();
@@ -53,7 +51,8 @@ public final class JobStatuses {
 
   public JobStatus of(RegisteredJob job) {
     JobStatus told = latest.get(job.accepted().job());
-    return told != null ? told : of(job, job.waits() ? JobPhase.WAITING : JobPhase.MAPPING, 0);
+    return (told != null ? told : of(job, job.waits() ? JobPhase.WAITING : JobPhase.MAPPING, 0))
+        .withInputs(job.accepted().spec().inputs());
   }
 
   public static JobStatus of(RegisteredJob job, JobPhase phase, long endedMillis) {
@@ -64,7 +63,7 @@ public final class JobStatuses {
         accepted.spec().outputFolder(),
         phase,
         new TaskCount(AcceptedJobs.mapTasks(accepted), 0, 0, 0),
-        new TaskCount(AcceptedJobs.spec(accepted).reducers(), 0, 0, 0),
+        new TaskCount(accepted.spec().reducers(), 0, 0, 0),
         0,
         0,
         InputNotes.counters(accepted.spec(), new TreeMap<>()),
@@ -88,18 +87,19 @@ public final class JobStatuses {
     if (number == 0) {
       TaskCount none = new TaskCount(0, 0, 0, 0);
       return new JobStatus(
-          chain.id(),
-          spec.name(),
-          spec.outputFolder(),
-          JobPhase.WAITING,
-          none,
-          none,
-          chain.waits() ? 0 : 1,
-          0,
-          new TreeMap<>(),
-          "",
-          chain.accepted().millis(),
-          0);
+              chain.id(),
+              spec.name(),
+              spec.outputFolder(),
+              JobPhase.WAITING,
+              none,
+              none,
+              chain.waits() ? 0 : 1,
+              0,
+              new TreeMap<>(),
+              "",
+              chain.accepted().millis(),
+              0)
+          .withInputs(spec.inputs());
     }
     JobStatus step =
         chain
@@ -116,7 +116,8 @@ public final class JobStatuses {
   }
 
   static JobStatus ended(RegisteredChain chain, JobStatus result, long now) {
-    return ofChain(chain, result, result.name(), result.phase(), result.error(), now);
+    String name = result.phase() == JobPhase.DONE ? chain.accepted().spec().name() : result.name();
+    return ofChain(chain, result, name, result.phase(), result.error(), now);
   }
 
   private static JobStatus ofChain(
@@ -128,18 +129,19 @@ public final class JobStatuses {
       long endedMillis) {
     JobAccepted accepted = chain.accepted();
     return new JobStatus(
-        chain.id(),
-        name,
-        accepted.spec().outputFolder(),
-        phase,
-        step.maps(),
-        step.reduces(),
-        step.workers(),
-        step.failures(),
-        step.counters(),
-        error,
-        accepted.millis(),
-        endedMillis);
+            chain.id(),
+            name,
+            accepted.spec().outputFolder(),
+            phase,
+            step.maps(),
+            step.reduces(),
+            step.workers(),
+            step.failures(),
+            step.counters(),
+            error,
+            accepted.millis(),
+            endedMillis)
+        .withInputs(accepted.spec().inputs());
   }
 
   /** The latest first; without what makes a long list large. */

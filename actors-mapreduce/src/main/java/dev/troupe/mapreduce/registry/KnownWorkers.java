@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -11,10 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The last report of each worker that the registry has heard of lately. */
-@InternalApi
 public final class KnownWorkers {
 
   private record Heard(WorkerReport report, long nanos) {}
@@ -65,8 +62,9 @@ public final class KnownWorkers {
     return reports().stream().mapToInt(WorkerReport::slots).sum();
   }
 
-  boolean anyIsOld() {
-    return reports().stream().anyMatch(report -> report.format() < JobFormat.TABLES);
+  /** The highest cluster version that any of them knows; 0 without a worker. */
+  int clusterVersion() {
+    return reports().stream().mapToInt(WorkerReport::format).max().orElse(0);
   }
 
   /** Whether the registry is too new to have heard any. A job's admission depends on them. */

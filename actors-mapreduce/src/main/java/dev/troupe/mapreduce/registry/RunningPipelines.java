@@ -11,13 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tracks the pipelines for which workers keep jars and JVMs. It is not journaled: after a restart a
  * pipeline that was between two stages only loses time.
  */
-@InternalApi
 public final class RunningPipelines {
 
   /** A command that submits no further stage for so long may have been killed. */

@@ -6,13 +6,11 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Fails the writer of a job's file soon after that is deleted. A thread cannot be killed, and would
  * otherwise go on filling the disk with a file that nobody sees.
  */
-@InternalApi
 public final class DeletionCheck {
   private static final int EVERY = 4 << 20;
 

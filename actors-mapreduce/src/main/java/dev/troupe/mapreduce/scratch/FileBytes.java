@@ -12,10 +12,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Adds up files that change meanwhile. One with several names or readers counts once. */
-@InternalApi
 public final class FileBytes {
   /** A short file takes a block too. */
   private static final int BLOCK = 4 << 10;

@@ -1,10 +1,8 @@
 package dev.troupe.mapreduce.scratch;
 
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The processes that run tasks, with the programs that they start. All methods may block. */
-@InternalApi
 public interface JobProcesses {
   /** For tasks that run on threads. */
   JobProcesses NONE = new JobProcesses() {};

@@ -8,17 +8,14 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Ends a local run before it fills a disk. It deletes the job's files, which stops the engine's
  * writes, and interrupts its thread, which kills a streaming task's programs.
  */
-@InternalApi
 public final class LocalGuard {
 
   /** The tasks of a job. */
-  @InternalApi
   @FunctionalInterface
   public interface Tasks {
     void run() throws IOException, TaskFailure;

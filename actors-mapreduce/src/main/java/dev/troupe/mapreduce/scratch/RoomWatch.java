@@ -2,37 +2,29 @@ package dev.troupe.mapreduce.scratch;
 
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells one life of a worker about the room on its disk. No method blocks. */
-@InternalApi
 public interface RoomWatch {
 
   /** Starts a watch, which calls the listener on any thread. */
-  @InternalApi
   @FunctionalInterface
   interface Starter {
     RoomWatch start(Consumer<News> listener);
   }
 
   /** A change of the room. */
-  @InternalApi
   sealed interface News {}
 
   /** Attempts may start. */
-  @InternalApi
   record Enough() implements News {}
 
   /** No attempt may start until a job's files are deleted. */
-  @InternalApi
   record Freeing() implements News {}
 
   /** No attempt may start, and nothing is left to delete. */
-  @InternalApi
   record Full(String cause) implements News {}
 
   /** The job loses its files here, so no later result of its attempts can be trusted. */
-  @InternalApi
   record Evicted(String job, String cause) implements News {}
 
   /** Names the jobs that the worker has now. */

@@ -7,14 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Everything that jobs have on a worker's disk. All methods block.
  *
  * @param jobs has a folder for each job
  */
-@InternalApi
 public record ScratchFiles(
     Path jobs, Supplier<JobProcesses> processes, Optional<TaskLogFolder> logs) {
 

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * files, and evicts the largest job of the user with the most. It has its own thread, since a busy
  * dispatcher would come too late.
  */
-@InternalApi
 public final class ScratchGuard implements RoomWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ScratchGuard.class);
   private static final Duration WHILE_IDLE = Duration.ofMillis(500);
@@ -46,19 +43,14 @@ public final class ScratchGuard implements RoomWatch {
   /** As {@link Shortage#before}; null while there is room. */
   private Map<String, Long> before;
 
-  private ScratchGuard(Supplier<ScratchRoom> room, ScratchFiles files, Consumer<News> listener) {
+  private ScratchGuard(ScratchRoom room, ScratchFiles files, Consumer<News> listener) {
     this.files = files;
     this.listener = listener;
-    this.thread = new Thread(() -> run(room.get()), "troupe-scratch");
+    this.thread = new Thread(() -> run(room), "troupe-scratch");
   }
 
   public static Starter within(ScratchRoom room, ScratchFiles files) {
-    return listener -> new ScratchGuard(() -> room, files, listener).start();
-  }
-
-  /** For a worker without a node. */
-  public static Starter withinFreeSpace(ScratchFiles files) {
-    return listener -> new ScratchGuard(() -> FreeSpace.of(files.jobs()), files, listener).start();
+    return listener -> new ScratchGuard(room, files, listener).start();
   }
 
   private ScratchGuard start() {

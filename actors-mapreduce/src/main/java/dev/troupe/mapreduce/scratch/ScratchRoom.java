@@ -1,9 +1,6 @@
 package dev.troupe.mapreduce.scratch;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The room that jobs have on a local disk. All methods may block. */
-@InternalApi
 public interface ScratchRoom {
 
   /** The bytes by which their files may grow; negative if they have too many. Must be cheap. */

@@ -5,13 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A short name for a task's temporary folder, through a link among the system's temporary files.
  * Programs put Unix domain sockets there, whose paths have about 100 bytes at most.
  */
-@InternalApi
 public final class ShortPath {
   private static final int LONGEST_PLACE = 32;
   private static final String PREFIX = "troupe-";

@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.share;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * One job's part of a worker's free slots. It holds until the next offer for that worker.
  *
@@ -9,5 +7,4 @@ import org.apache.pekko.annotation.InternalApi;
  * @param jobs how many jobs run
  * @param reserved whether the other jobs keep off these slots until this one declines them
  */
-@InternalApi
 public record Offer(String job, String node, long report, int slots, int jobs, boolean reserved) {}

@@ -13,14 +13,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds an attempt that must give up its slot. Slots change hands only when tasks end, so one
  * user's tasks that hang would keep all others waiting until their time limit. As little work as
  * possible is lost: a slot is taken only for a user who has none, and never a user's last one.
  */
-@InternalApi
 public final class Preemption {
 
   /** An attempt that holds a slot, or a reduce task that has its input and waits for one. */

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides what is forgotten when the records of ended jobs have outgrown their room. */
-@InternalApi
 public final class RetentionRules {
 
   private static final class Owned<T> {

@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Offers each worker's free slots to the running jobs. Only a coordinator knows whether its job can
  * use a node, so it may decline, and the slots go to the next job.
  */
-@InternalApi
 public final class SlotAllocator {
 
   /** A worker's slots in one of its reports: how many are free, and the job in each of the rest. */

@@ -9,11 +9,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.IOOperationIncompleteException;
 
 /** Translates the failures of GFS for a job, which asks whether another attempt may succeed. */
-@InternalApi
 public final class GfsFailures {
   private static final Set<Refusal> LASTING =
       EnumSet.of(

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
@@ -21,7 +20,6 @@ import org.apache.pekko.util.ByteString;
  * Reads a split's file as it was when its job was accepted. GFS never changes the bytes that a file
  * id has, and only adds to them, so an id and a length stand for one content.
  */
-@InternalApi
 public record GfsSplits(Gfs gfs) {
 
   /** A file is read so far beyond a split at first: longer than most records are. */

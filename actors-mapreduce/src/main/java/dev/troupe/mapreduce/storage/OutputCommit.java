@@ -1,25 +1,30 @@
 package dev.troupe.mapreduce.storage;
 
 import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.EmptyInputs;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.task.AbsentField;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.output.EmptyParts;
 import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Brings what tasks have written to the job's output. Each step may be repeated after a crash.
@@ -27,7 +32,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>A task that writes folders by a column has many files. One rename commits them all, so the
  * files of two attempts never mix. They go to their folders when all tasks are done.
  */
-@InternalApi
 public record OutputCommit(JobFiles files, String job, JobSpec spec) {
 
   private boolean hasFolders() {
@@ -89,12 +93,15 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
 
   /** Makes the output appear, whole and at once, and returns the commit's notes. */
   public CompletionStage<Map<String, Long>> commitJob(Map<String, Long> counters) {
-    return commit(folder -> gather(counters, folder));
+    Optional<String> refusal = AbsentField.refusal(spec.parameters(), counters);
+    return refusal.isPresent()
+        ? CompletableFuture.failedStage(new JobFilesException(true, refusal.get(), null))
+        : commit(counters, folder -> gather(counters, folder));
   }
 
   /** Commits a job that has had no task. */
   public CompletionStage<Map<String, Long>> commitNothing() {
-    return commit(files::makeFolder);
+    return commit(Map.of(), files::makeFolder);
   }
 
   /**
@@ -104,13 +111,17 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
    * @param gather makes a folder with all parts appear
    */
   private CompletionStage<Map<String, Long>> commit(
-      Function<String, CompletionStage<Done>> gather) {
+      Map<String, Long> counters, Function<String, CompletionStage<Done>> gather) {
     TableWrite write = TableWrite.of(job, spec);
     if (write.isNewFolder() || !spec.parameters().containsKey(TableCommit.BEGUN)) {
       return gather.apply(spec.outputFolder()).thenApply(done -> Map.of());
     }
     String staged = JobPaths.folder(job) + "/staged";
     String begun = spec.parameters().get(TableCommit.BEGUN);
+    Map<String, String> told =
+        new EmptyInputs()
+            .add(spec.inputs(), input -> false, InputNotes.counters(spec, new TreeMap<>(counters)))
+            .forCommit(spec.parameters(), counters);
     return files
         .exists(staged)
         .thenCompose(
@@ -120,14 +131,14 @@ public record OutputCommit(JobFiles files, String job, JobSpec spec) {
                 gathered
                     ? CompletableFuture.completedStage(Done.getInstance())
                     : gather.apply(staged))
-        .thenCompose(ready -> new TableCommit(files, write).commit(begun, staged));
+        .thenCompose(ready -> new TableCommit(files, write.with(told)).commit(begun, staged));
   }
 
   private CompletionStage<Done> gather(Map<String, Long> counters, String to) {
     if (EmptyParts.areAll(spec, counters) && !EmptyParts.keepOne(spec)) {
       return files.makeFolder(to);
     } else if (EmptyParts.areAll(spec, counters)) {
-      // A coordinator of release 0.4 has put all parts into the usual folder.
+      // A stored job may have its empty parts in the usual folder.
       return files
           .exists(JobPaths.output(job))
           .thenCompose(usual -> usual ? moveOutput(to) : files.move(withoutRows(), to, false));

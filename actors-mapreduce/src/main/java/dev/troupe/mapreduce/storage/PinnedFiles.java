@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps the ids and lengths of a job's jars and side files, so that all workers fetch the same
  * bytes.
  */
-@InternalApi
 public final class PinnedFiles {
   /** Followed by a file's position among {@link #paths}. */
   private static final String PREFIX = "job.pinned.";
@@ -46,7 +44,7 @@ public final class PinnedFiles {
     return job.withParameters(parameters);
   }
 
-  /** One of the job's files; it has no id if an earlier release has accepted the job. */
+  /** One of the job's files; it has no id if the job was stored without pins. */
   public static Split file(JobSpec job, String path) {
     String[] pin =
         job.parameters().getOrDefault(PREFIX + paths(job).indexOf(path), "0:0").split(":", 2);

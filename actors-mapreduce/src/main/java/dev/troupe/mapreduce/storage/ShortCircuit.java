@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -41,7 +40,6 @@ import org.slf4j.LoggerFactory;
  * The shorter ways between GFS and a task. If one does not apply or fails, the caller copies the
  * whole file through {@link JobFiles}, which names what is wrong.
  */
-@InternalApi
 public record ShortCircuit(Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
 
   /** The answer of {@link #fetchRest} if the task is to get a copy. */

@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Translates the properties of Hadoop that hold for every job into Troupe's parameters. */
-@InternalApi
 public final class HadoopProperties {
   private static final long HADOOP_TIMEOUT_MILLIS = 600_000;
   private static final long LONGEST_SILENCE_SECONDS = 86_400;

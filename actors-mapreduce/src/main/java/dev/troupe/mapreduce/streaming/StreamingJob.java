@@ -4,14 +4,12 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
-import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.migration.HashedParameters;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The job of {@code mr streaming}. Its parameters say which programs it runs. */
-@InternalApi
 public final class StreamingJob implements Job {
 
   /** The parameter with the mapper's command. */
@@ -47,7 +45,7 @@ public final class StreamingJob implements Job {
           "a streaming job gives rows with -D output.kind=json-lines; `mr convert` makes other formats and folders of them");
     }
     job.name(settings.get(StreamSettings.NAME, "streaming"))
-        .parameter(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT))
+        .parameter(HashedParameters.FORMAT.getKey(), HashedParameters.FORMAT.getValue())
         .parameter(
             "job.silence-seconds", String.valueOf(HadoopProperties.silenceSeconds(settings)));
 

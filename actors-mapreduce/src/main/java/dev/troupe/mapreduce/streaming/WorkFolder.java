@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.SideCopies;
 import dev.troupe.mapreduce.task.SideFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where a task's programs run: a new folder with a link to each side file. It lies in the attempt's
- * folder, and is deleted with that.
+ * Where a task's programs run: a new folder with a link to a copy of each side file. It lies in the
+ * attempt's folder, and is deleted with that.
  */
 final class WorkFolder {
   private final StreamSettings settings;
@@ -33,7 +34,8 @@ final class WorkFolder {
       Path parent = Files.createTempDirectory(scope.folder().toAbsolutePath(), "program-");
       folder = Files.createDirectory(parent.resolve("work"));
       for (String name : sideFiles) {
-        Files.createSymbolicLink(folder.resolve(name), SideFiles.find(parameters, name));
+        Files.createSymbolicLink(
+            folder.resolve(name), SideCopies.fresh(parameters, name, scope.folder()));
       }
     } catch (IOException e) {
       throw FaultException.disk(e);

@@ -9,8 +9,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides how often a job's tasks may run. Troupe's parameter wins over Hadoop's for one phase.
- * Only {@link #check} throws, because a coordinator must survive what an older client has let
- * through.
+ * Only {@link #check} throws, because a coordinator must survive a job that was described without
+ * that check.
  */
 @InternalApi
 public final class AttemptPolicy {

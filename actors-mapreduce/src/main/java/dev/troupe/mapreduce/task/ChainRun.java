@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.JobPhase;
-import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
@@ -11,6 +10,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.CommitNotes;
+import dev.troupe.mapreduce.commit.EmptyInputs;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.pipeline.operator.Step;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Gives each job of a chain a folder, and at the end renames one of them to the output. */
@@ -56,6 +55,9 @@ public final class ChainRun implements Steps {
     default Map<String, Long> commitNotes() {
       return Map.of();
     }
+
+    /** Gives {@link #commit} further parameters, which no step gets. */
+    default void tellCommit(Map<String, String> parameters) {}
 
     /** Makes {@link #commit} replace files of the output. */
     default void rewrite(Rewrite rewrite) {
@@ -93,24 +95,25 @@ public final class ChainRun implements Steps {
     /** The absolute path of the chain's output. */
     String output();
 
-    /** The output, if the last step must name it because the chain has no status of its own. */
-    default Optional<String> outputForName() {
-      return Optional.empty();
-    }
-
     /** The names in a folder; none if it is not there. */
     List<String> names(String folder);
 
     /** The paths of the files that a job would read for this input, in their order. */
     List<String> files(String input);
 
+    /** The same, with one spelling for each file. */
+    default List<String> absoluteFiles(String input) {
+      return files(input);
+    }
+
     /**
      * Throws an {@link InvalidJobException} if the input is missing or refused, or if its files
      * surely do not fit the record.
-     *
-     * @return warnings of what only may be a slip
      */
-    List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
+    void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
+
+    /** See {@link OptionalColumns}. */
+    void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> parameters);
 
     /** About how many bytes a job with one mapper would read; 0 if that cannot be found out. */
     long bytesToRead(JobSpec job);
@@ -120,7 +123,7 @@ public final class ChainRun implements Steps {
       return Optional.empty();
     }
 
-    /** Has the chain's classes, and takes its warnings. */
+    /** Has the chain's classes. */
     JobLoader loader();
   }
 
@@ -144,6 +147,8 @@ public final class ChainRun implements Steps {
   private Parameters parameters;
   private final Map<String, JobStatus> kept = new HashMap<>();
   private final Map<String, String> named = new TreeMap<>();
+  private final Map<String, Map<String, Long>> countersOfJobs = new HashMap<>();
+  private final EmptyInputs emptyInputs = new EmptyInputs();
   private boolean begun;
   private boolean forgone;
   private int count;
@@ -180,11 +185,17 @@ public final class ChainRun implements Steps {
       throw new InvalidJobException(e.getMessage(), e);
     }
     JobStatus last = statusOf(result);
+    // Only now is it known what the steps read. A run on lists takes the parameters of its files.
+    if (!parameters.asMap().containsKey("job.stage.on-lists")) {
+      backend.loader().checkEffect(chain, parameters.asMap());
+    }
     if (forgone) {
       return ofChain(last, output);
     } else if (named.containsValue(result.folder())) {
       backend.commit(result.folder(), named);
     } else {
+      backend.tellCommit(
+          emptyInputs.forCommit(parameters.asMap(), countersOfJobs.get(result.folder())));
       backend.commit(result.folder());
     }
     return CommitNotes.addedTo(ofChain(last, output), backend.commitNotes());
@@ -275,7 +286,9 @@ public final class ChainRun implements Steps {
   @Override
   public Step run(Job job, List<String> from, Map<String, String> own) throws InterruptedException {
     begin(Optional.empty());
-    return runWith(job, from, joined(parameters.asMap(), own));
+    Map<String, String> all = joined(parameters.asMap(), own);
+    ParameterCheck.checkSetByCode(all, parameters.asMap());
+    return runWith(job, from, all);
   }
 
   /** Keeps a small file until the chain ends, and returns its path. */
@@ -328,25 +341,9 @@ public final class ChainRun implements Steps {
       throw new StepFailed(ended);
     }
     kept.put(output, ended);
+    countersOfJobs.put(output, ended.counters());
+    emptyInputs.add(from, input -> input.startsWith(folder + "/"), ended.counters());
     return new Step(output, ended.counters());
-  }
-
-  /**
-   * Likewise for a job that the chain can do without. If the cluster refuses it for good, the next
-   * job takes its place among the steps.
-   */
-  public Optional<Step> runUnlessRefused(Job job, List<String> from, Map<String, String> all)
-      throws InterruptedException {
-    try {
-      return Optional.of(runWith(job, from, all));
-    } catch (JobRefusedException | CompletionException e) {
-      Throwable cause = e instanceof CompletionException ? e.getCause() : e;
-      if (!(cause instanceof JobRefusedException refusal) || refusal.mayAskAgain()) {
-        throw e;
-      }
-      count--;
-      return Optional.empty();
-    }
   }
 
   /** See {@link Backend#begunEarlier}. */
@@ -358,6 +355,7 @@ public final class ChainRun implements Steps {
   public void delete(Step step) throws InterruptedException {
     statusOf(step);
     kept.remove(step.folder());
+    countersOfJobs.remove(step.folder());
     backend.delete(step.folder());
   }
 }

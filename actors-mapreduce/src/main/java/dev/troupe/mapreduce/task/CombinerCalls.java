@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.sort.Values;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
+import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Has the job's own combiner called by the sorter (§4.3). */
@@ -36,6 +37,7 @@ final class CombinerCalls implements Combiner {
       Reducer<Object, Object, Object, Object> combiner,
       JobClasses classes,
       Parameters parameters,
+      Path folder,
       Tally tally,
       TaskStatus status,
       int maxRecord) {
@@ -47,7 +49,7 @@ final class CombinerCalls implements Combiner {
     keyBytes = new ByteSink(maxRecord);
     valueBytes = new ByteSink(maxRecord);
     context =
-        new TaskContext(parameters, "", tally, status) {
+        new TaskContext(parameters, "", folder.resolve("combiner"), tally, status) {
           @Override
           void take(Object emittedKey, Object value) {
             keep(emittedKey, value);

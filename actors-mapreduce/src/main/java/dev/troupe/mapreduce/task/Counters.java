@@ -1,11 +1,17 @@
 package dev.troupe.mapreduce.task;
 
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Names of the counters that the engine itself keeps. */
+@InternalApi
 public final class Counters {
 
   public static final String MAP_INPUT_RECORDS = "map input records";
+
+  /** With an input's number from 1, in a job that has a mapper for each: its part of those. */
+  public static final String OF_INPUT = MAP_INPUT_RECORDS + " of input ";
+
   public static final String MAP_INPUT_BYTES = "map input bytes";
   public static final String MAP_OUTPUT_RECORDS = "map output records";
   public static final String MAP_OUTPUT_BYTES = "map output bytes";
@@ -79,6 +85,6 @@ public final class Counters {
 
   /** Whether the name is one of these, which no limit on a job's own counters touches. */
   public static boolean isOfEngine(String name) {
-    return ALL.contains(name);
+    return ALL.contains(name) || name.startsWith(OF_INPUT);
   }
 }

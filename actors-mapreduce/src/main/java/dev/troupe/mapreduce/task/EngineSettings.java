@@ -9,10 +9,10 @@ import org.apache.pekko.annotation.InternalApi;
  * @param mergeFanIn how many files are merged at once
  * @param deflate whether what tasks write for others is made shorter
  */
+@InternalApi
 public record EngineSettings(int sortBufferBytes, int mergeFanIn, boolean deflate) {
 
   /** The sort buffer in this JVM, which leaves most of the heap to the job's own code. */
-  @InternalApi
   public int bufferBytes() {
     return (int) Math.min(sortBufferBytes, Runtime.getRuntime().maxMemory() / 8 * 3);
   }

@@ -8,6 +8,7 @@ import org.apache.pekko.annotation.InternalApi;
  * A fault of the engine or of its input on the way through user code, which must not take it for
  * one of its own.
  */
+@InternalApi
 public final class FaultException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -30,7 +31,6 @@ public final class FaultException extends RuntimeException {
   }
 
   /** Closes a local file; a failure is the disk's. */
-  @InternalApi
   public static void close(Closeable file) {
     try {
       file.close();

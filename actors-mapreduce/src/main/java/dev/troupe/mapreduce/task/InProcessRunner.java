@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs tasks in this JVM, on an executor that is handed in: for simulations, and for tests of what
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * System.exit} is not kept from it; an attempt that has begun is not stopped, but its result is
  * dropped.
  */
+@InternalApi
 public final class InProcessRunner implements TaskRunner {
 
   private final Executor executor;

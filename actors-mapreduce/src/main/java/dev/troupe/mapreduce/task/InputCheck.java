@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.Outlines;
@@ -43,9 +44,6 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class InputCheck {
 
-  /** With this parameter it also warns of times that have nanoseconds. */
-  public static final String MICROSECONDS = "job.stage.microseconds";
-
   private static final String MAPPER = "(a check of the input)";
   private static final String ZONE = "input.time-zone";
   private static final Set<Kind> NUMBERS = EnumSet.range(Kind.INT, Kind.DOUBLE);
@@ -67,44 +65,46 @@ public final class InputCheck {
   private InputCheck(Source source, Class<?> row, Map<String, String> parameters) {
     this.source = source;
     components = RecordColumns.of("row", row).children();
+    job = reader(components, parameters);
+  }
+
+  /** A job that reads tables as one with such a record would. */
+  static JobSpec reader(List<Column> components, Map<String, String> parameters) {
     Map<String, String> all = new TreeMap<>(parameters);
     all.put(
         TableParameters.COLUMNS + MAPPER,
         TableParameters.componentList(ColumnNames.of(components)));
-    job =
-        new JobSpec(
-            MAPPER,
-            MAPPER,
-            "",
-            Optional.empty(),
-            Optional.empty(),
-            InputKind.TABLE,
-            OutputKind.TEXT,
-            List.of(),
-            "",
-            0,
-            0,
-            all,
-            Optional.empty(),
-            1,
-            Duration.ZERO,
-            Duration.ZERO,
-            0,
-            "true".equals(parameters.get("job.skip-bad-records")));
+    return new JobSpec(
+        MAPPER,
+        MAPPER,
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        InputKind.TABLE,
+        OutputKind.TEXT,
+        List.of(),
+        "",
+        0,
+        0,
+        all,
+        Optional.empty(),
+        1,
+        Duration.ZERO,
+        Duration.ZERO,
+        0,
+        "true".equals(parameters.get("job.skip-bad-records")));
   }
 
-  /**
-   * Throws an {@link InvalidJobException} if a job would refuse these files, or fail on them.
-   * Returns its warnings.
-   */
-  public static List<String> check(
+  /** Throws an {@link InvalidJobException} if a job would refuse these files, or fail on them. */
+  public static void check(
       LoggedInput input, Optional<Class<?>> row, Map<String, String> parameters, Source source) {
-    return row.isPresent() && RecordColumns.isRow(row.get())
-        ? new InputCheck(source, row.get(), parameters).check(input)
-        : List.of();
+    ListingRules.checkComplete(input.listing(), parameters);
+    if (row.isPresent() && RecordColumns.isRow(row.get())) {
+      new InputCheck(source, row.get(), parameters).check(input);
+    }
   }
 
-  private List<String> check(LoggedInput input) {
+  private void check(LoggedInput input) {
     Inputs.check(job);
     input.tables().forEach(this::checkTable);
     InputFilter filter = InputFilter.of(job);
@@ -114,7 +114,6 @@ public final class InputCheck {
             .filter(file -> file.length() > 0 && !filter.excludesFolder(file.path()))
             .toList();
     checkFiles(files);
-    return new SampleWarnings(source, job, components).of(input, files);
   }
 
   private void checkFiles(List<FileTree.Entry> files) {

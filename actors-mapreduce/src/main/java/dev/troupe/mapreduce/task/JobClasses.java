@@ -46,11 +46,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The classes of a job, and how the pairs between them become bytes. Which types of keys and values
  * there are is found from the classes, whose generic types must fit together.
  */
+@InternalApi
 public final class JobClasses {
 
   private static final String[] PLACES = {"key", "value"};
@@ -127,6 +129,10 @@ public final class JobClasses {
     return same ? this : new JobClasses(task, loader);
   }
 
+  Class<?> mapperClass() {
+    return load(job.mapper(), false);
+  }
+
   /** The names of the classes of which the job's tasks make objects. */
   static List<String> names(JobSpec job) {
     List<String> names = new ArrayList<>();
@@ -186,7 +192,8 @@ public final class JobClasses {
     }
   }
 
-  private Type rowType() {
+  /** The type in which the mapper takes a table's rows. */
+  Type rowType() {
     Type taken = join == null ? mapper.get(1) : join.input();
     return TableParameters.givesRowsAs(taken) ? taken : JsonValue.class;
   }

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -13,15 +14,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import java.util.jar.JarFile;
 import org.apache.pekko.annotation.InternalApi;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the description of a job from its class, as whoever starts it does: what does not fit is
@@ -29,18 +27,18 @@ import org.slf4j.LoggerFactory;
  * brings. It sees the classes that its tasks will see, and Troupe's libraries only where the jars
  * lack a class.
  */
+@InternalApi
 public final class JobLoader implements AutoCloseable {
 
   /** Calls a job's own code. */
-  @InternalApi
   public interface Call<T, A extends Exception, B extends Exception> {
     T run() throws A, B;
   }
 
   private final URLClassLoader loader;
-  private final Set<String> warned = new HashSet<>();
-  private boolean described;
-  private Consumer<String> warnings = text -> LoggerFactory.getLogger(JobLoader.class).warn(text);
+
+  /** One job for each mapper and kind of input. */
+  private final Map<String, JobSpec> described = new TreeMap<>();
 
   /** Throws an {@link InvalidJobException} if there is no such jar. */
   public JobLoader(Optional<Path> jar) {
@@ -57,22 +55,13 @@ public final class JobLoader implements AutoCloseable {
   }
 
   /** For jobs on an application's class path. */
-  @InternalApi
   public static JobLoader of(ClassLoader application) {
     return new JobLoader(new URLClassLoader(new URL[0], application));
   }
 
   /** Loads what checking a job's jar needs, for a thread that has time before the jar is known. */
-  @InternalApi
   public static void prepareForJars() throws IOException {
     LibraryCheck.loadParser();
-  }
-
-  /** Says who is told of a doubtful class or parameter; without this, the log is. */
-  @InternalApi
-  public JobLoader warningsTo(Consumer<String> reader) {
-    warnings = reader;
-    return this;
   }
 
   private static URLClassLoader loader(List<Path> jars) {
@@ -109,11 +98,23 @@ public final class JobLoader implements AutoCloseable {
       String outputFolder,
       Map<String, String> parameters,
       Optional<String> jar) {
-    return describe(job(name), inputs, outputFolder, parameters, jar);
+    return describeAlone(job(name), inputs, outputFolder, parameters, jar);
+  }
+
+  /** Likewise for a job that is no chain's step, so that all parameters must be meant for it. */
+  public JobSpec describeAlone(
+      Job job,
+      List<String> inputs,
+      String outputFolder,
+      Map<String, String> parameters,
+      Optional<String> jar) {
+    ParameterCheck.checkNames(job.getClass(), parameters);
+    JobSpec spec = describe(job, inputs, outputFolder, parameters, jar);
+    ParameterCheck.checkEffect(job.getClass(), parameters, List.of(spec));
+    return spec;
   }
 
   /** Likewise, for a job that {@link #job} or a chain of this loader has made. */
-  @InternalApi
   public JobSpec describe(
       Job job,
       List<String> inputs,
@@ -126,9 +127,11 @@ public final class JobLoader implements AutoCloseable {
           JobSpec spec =
               defining(() -> JobBuilder.describe(job, inputs, outputFolder, parameters, jar));
           if (loader instanceof JobClassLoader ofJars) {
-            LibraryCheck.check(spec, ofJars).ifPresent(warnings);
+            LibraryCheck.check(spec, ofJars);
           }
-          warnOfParameters(spec);
+          ParameterCheck.checkSetByCode(spec.parameters(), parameters);
+          MapperInputs.of(spec)
+              .forEach(input -> described.put(input.mapper() + InputKinds.of(input), input));
           JobClasses classes = classes(spec);
           MapperInputs.of(spec).forEach(Inputs::check);
           return TableWrite.isAskedBy(spec) && !TableWrite.isStep(spec)
@@ -137,39 +140,19 @@ public final class JobLoader implements AutoCloseable {
         });
   }
 
-  /** Warns at a chain's submission, since nobody may read what its driver prints. */
-  @InternalApi
-  public void warnOfChain(JobSpec chain) {
-    ParameterWarnings.of(chain).forEach(this::warnOnce);
+  /** Throws an {@link InvalidJobException} for a parameter that no step so far has looked at. */
+  void checkEffect(Chain chain, Map<String, String> parameters) {
+    ParameterCheck.checkEffect(chain.getClass(), parameters, List.copyOf(described.values()));
   }
 
-  /** A warning if a pipeline's code uses a class that its jars lack. */
-  @InternalApi
-  public Optional<String> missingLibrary(String pipeline, Map<String, String> parameters) {
-    return loader instanceof JobClassLoader ofJars
-        ? LibraryCheck.check(List.of(pipeline), parameters, ofJars)
-        : Optional.empty();
-  }
-
-  private void warnOfParameters(JobSpec spec) {
-    ParameterWarnings.of(spec).forEach(this::warnOnce);
-    if (!described) { // the later steps of a chain inherit its parameters, and read other files
-      ParameterWarnings.unusedCsv(spec).ifPresent(this::warnOnce);
-    }
-    described = true;
-  }
-
-  /** Tells the user, unless an earlier step of the chain has. */
-  @InternalApi
-  public void warnOnce(String text) {
-    if (warned.add(text)) {
-      warnings.accept(text);
+  /** Throws an {@link InvalidJobException} if a pipeline is sure to need a missing class. */
+  public void checkLibraries(String pipeline, Map<String, String> parameters) {
+    if (loader instanceof JobClassLoader ofJars) {
+      LibraryCheck.check(List.of(pipeline), parameters, ofJars);
     }
   }
 
-  /**
-   * Runs code that only this process runs. Jars for release 0.2 may use Troupe's libraries there.
-   */
+  /** Runs code that only this process runs. A job may use Troupe's libraries there. */
   private <T, A extends Exception> T defining(Call<T, A, A> code) throws A {
     if (!(loader instanceof JobClassLoader ofJars)) {
       return code.run();
@@ -183,13 +166,11 @@ public final class JobLoader implements AutoCloseable {
   }
 
   /** Makes the job of this class. */
-  @InternalApi
   public Job job(String name) {
     return make(name, Job.class);
   }
 
   /** Makes the chain of this class; empty if the class is none. */
-  @InternalApi
   public Optional<Chain> chain(String name) {
     return Chain.class.isAssignableFrom(load(name))
         ? Optional.of(make(name, Chain.class))
@@ -232,7 +213,6 @@ public final class JobLoader implements AutoCloseable {
    *
    * @param who is named if the code misses a class
    */
-  @InternalApi
   public <T, A extends Exception, B extends Exception> T call(String who, Call<T, A, B> code)
       throws A, B {
     Thread thread = Thread.currentThread();

@@ -36,6 +36,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Finds bounds for a {@link RangePartitioner}: the job's mapper runs over some short pieces of the
  * input, and the keys that it emits are divided evenly. Whoever starts a job does this before.
  */
+@InternalApi
 public final class KeySample {
 
   private static final int PIECES = 32;
@@ -61,7 +62,6 @@ public final class KeySample {
   }
 
   /** Where the pieces come from. */
-  @InternalApi
   public interface Source {
     /** The first bytes of the piece's file. */
     byte[] head(Split piece) throws IOException;
@@ -76,7 +76,6 @@ public final class KeySample {
    *
    * @param folder takes the tasks' input
    */
-  @InternalApi
   public static List<MapTask> samples(JobSpec job, List<Split> files, Source source, Path folder)
       throws IOException {
     List<MapTask> samples = new ArrayList<>();
@@ -215,7 +214,7 @@ public final class KeySample {
     ByteSink bytes = new ByteSink(InputParameters.maxRecord(parameters));
     List<byte[]> keys = new ArrayList<>();
     TaskContext context =
-        new TaskContext(parameters, task.split().path(), new Tally(), status) {
+        new TaskContext(parameters, task.split().path(), task.folder(), new Tally(), status) {
           @Override
           void take(Object key, Object value) {
             bytes.clear();

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Join;
 import dev.troupe.mapreduce.api.Mapper;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -48,8 +46,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * a mapper may use what it likes. It reads only the code of the job's author: libraries refer to
  * many classes that they never need.
  *
- * <p>Only code that is sure to run refuses a job. Code behind a condition gives a warning, because
- * the job may never reach it.
+ * <p>Only code that is sure to run refuses a job. A task that reaches a missing class behind a
+ * condition fails, and names it.
  *
  * <p>A class counts as the author's if its package begins with the same two names as that of a
  * mapper, reducer or partitioner.
@@ -59,16 +57,13 @@ final class LibraryCheck {
   /** {@code false} leaves the check out. */
   static final String PARAMETER = "job.check-classes";
 
-  private static final String DEFINE =
-      Type.getMethodDescriptor(Type.VOID_TYPE, Type.getType(JobBuilder.class));
-
-  /** A method that catches one of these can do without the classes that it uses. */
+  /** A method that catches one of these may do without the classes that it uses. */
   private static final Set<String> OPTIONAL =
-      Set.of("java/lang/NoClassDefFoundError", "java/lang/LinkageError");
-
-  /** One that catches these may, but a try with resources does so too. */
-  private static final Set<String> PERHAPS_OPTIONAL =
-      Set.of("java/lang/Throwable", "java/lang/Error");
+      Set.of(
+          "java/lang/NoClassDefFoundError",
+          "java/lang/LinkageError",
+          "java/lang/Throwable",
+          "java/lang/Error");
 
   /** Code that calls one of these may test whether a library is there. */
   private static final Set<String> PROBES = Set.of("forName", "loadClass");
@@ -80,51 +75,38 @@ final class LibraryCheck {
           .filter(method -> method.getParameterCount() > 0)
           .toList();
 
-  /**
-   * A method that a task may run.
-   *
-   * @param sure whether it runs under no condition
-   */
-  private record Code(ClassNode owner, MethodNode method, boolean sure) {}
+  /** A method that a task is sure to run. */
+  private record Code(ClassNode owner, MethodNode method) {}
 
   private final URLClassLoader loader;
   private final String author;
   private final Map<String, Optional<ClassNode>> classes = new HashMap<>();
-  private final Set<Map.Entry<MethodNode, Boolean>> reached = new HashSet<>();
+  private final Set<MethodNode> reached = new HashSet<>();
   private final Deque<Code> unread = new ArrayDeque<>();
-  private Optional<String> warning = Optional.empty();
 
   private LibraryCheck(URLClassLoader loader, String author) {
     this.loader = loader;
     this.author = author;
   }
 
-  /**
-   * Throws an {@link InvalidJobException} that names the class and the method that uses it.
-   *
-   * @return the same as a warning, if only a condition leads to that use
-   */
-  static Optional<String> check(JobSpec job, JobClassLoader defining) {
-    return check(JobClasses.names(job), job.parameters(), defining);
+  /** Throws an {@link InvalidJobException} that names the class and the method that uses it. */
+  static void check(JobSpec job, JobClassLoader defining) {
+    check(JobClasses.names(job), job.parameters(), defining);
   }
 
   /** Checks the named classes instead of those of a job. */
-  static Optional<String> check(
-      List<String> types, Map<String, String> parameters, JobClassLoader defining) {
-    Optional<String> warning = Optional.empty();
+  static void check(List<String> types, Map<String, String> parameters, JobClassLoader defining) {
     if (parameters.getOrDefault(PARAMETER, "").equals("false")) {
-      return warning;
+      return;
     }
     try (JobClassLoader ofTasks = defining.fresh()) {
       for (String type : types) {
         String name = type.replace('.', '/');
-        Optional<String> found = new LibraryCheck(ofTasks, authorOf(name)).follow(name);
-        warning = warning.or(() -> found);
+        new LibraryCheck(ofTasks, authorOf(name)).follow(name);
       }
     } catch (IOException e) {
       throw new InvalidJobException("the job's jars cannot be read: " + e, e);
     }
-    return warning;
   }
 
   /** Loads the parser's classes. They are too old for Java 17's archive of classes. */
@@ -134,16 +116,14 @@ final class LibraryCheck {
     }
   }
 
-  private Optional<String> follow(String name) {
-    reach(name, named("<init>", "()V"), true);
+  private void follow(String name) {
+    reach(name, named("<init>", "()V"));
     for (Method entry : ENTRIES) {
-      reach(name, named(entry.getName(), Type.getMethodDescriptor(entry)), true);
+      reach(name, named(entry.getName(), Type.getMethodDescriptor(entry)));
     }
-    reach(name, LibraryCheck::isCalledOnObjects, false);
     while (!unread.isEmpty()) {
       read(unread.remove());
     }
-    return warning;
   }
 
   private static Predicate<MethodNode> named(String name, String descriptor) {
@@ -156,29 +136,21 @@ final class LibraryCheck {
     return name.substring(0, Math.max(first, name.indexOf('/', first + 1)) + 1);
   }
 
-  /** May override something, so that code which is not read here calls it. */
-  private static boolean isCalledOnObjects(MethodNode method) {
-    return (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0
-        && !method.name.equals("<init>")
-        && !(method.name.equals("define") && method.desc.equals(DEFINE));
-  }
-
-  /** These methods of a class and of its supertypes may run, and so do their initializers. */
-  private void reach(String name, Predicate<MethodNode> which, boolean sure) {
+  /** This method of a class, or else of its superclass, runs. So do their initializers. */
+  private void reach(String name, Predicate<MethodNode> which) {
     Optional<ClassNode> found = classes.computeIfAbsent(name, this::parse);
     if (found.isEmpty()) {
       return;
     }
     ClassNode type = found.get();
     for (MethodNode method : type.methods) {
-      // Not a set of Code: a record's first hashCode is a noticeable part of a command's start.
-      if ((which.test(method) || method.name.equals("<clinit>"))
-          && reached.add(Map.entry(method, sure))) {
-        unread.add(new Code(type, method, sure));
+      if ((which.test(method) || method.name.equals("<clinit>")) && reached.add(method)) {
+        unread.add(new Code(type, method));
       }
     }
-    reach(type.superName, which, sure && type.methods.stream().noneMatch(which));
-    type.interfaces.forEach(parent -> reach(parent, which, false));
+    if (type.methods.stream().noneMatch(which)) {
+      reach(type.superName, which);
+    }
   }
 
   private Optional<ClassNode> parse(String name) {
@@ -204,28 +176,27 @@ final class LibraryCheck {
     if (catches(code.method(), OPTIONAL)) {
       return;
     }
-    Code perhaps = new Code(code.owner(), code.method(), false);
     InsnList steps = code.method().instructions;
-    int sureFrom = catches(code.method(), PERHAPS_OPTIONAL) ? steps.size() : 0;
+    int sureFrom = 0;
     for (AbstractInsnNode step : steps) {
-      Code from = steps.indexOf(step) >= sureFrom ? code : perhaps;
-      if (step instanceof MethodInsnNode call) {
-        call(from, call.owner, call.name, call.desc);
-      } else if (step instanceof FieldInsnNode field) {
-        call(from, field.owner, "<clinit>", "()V");
-      } else if (step instanceof TypeInsnNode type) {
-        load(from, Type.getObjectType(type.desc));
-      } else if (step instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
-        load(from, type);
-      } else if (step instanceof InvokeDynamicInsnNode lambda) {
-        load(from, Type.getReturnType(lambda.desc));
-        for (Object argument : lambda.bsmArgs) {
-          if (argument instanceof Handle body) {
-            call(perhaps, body.getOwner(), body.getName(), body.getDesc());
-          }
-        }
+      if (steps.indexOf(step) >= sureFrom) {
+        run(code, step);
       }
       sureFrom = Math.max(sureFrom, skipsTo(step, steps));
+    }
+  }
+
+  private void run(Code from, AbstractInsnNode step) {
+    if (step instanceof MethodInsnNode call) {
+      call(from, call.owner, call.name, call.desc);
+    } else if (step instanceof FieldInsnNode field) {
+      call(from, field.owner, "<clinit>", "()V");
+    } else if (step instanceof TypeInsnNode type) {
+      load(from, Type.getObjectType(type.desc));
+    } else if (step instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
+      load(from, type);
+    } else if (step instanceof InvokeDynamicInsnNode lambda) {
+      load(from, Type.getReturnType(lambda.desc));
     }
   }
 
@@ -254,10 +225,7 @@ final class LibraryCheck {
 
   private void call(Code from, String owner, String name, String descriptor) {
     load(from, Type.getObjectType(owner));
-    reach(owner, named(name, descriptor), from.sure());
-    if (name.equals("<init>")) {
-      reach(owner, LibraryCheck::isCalledOnObjects, false);
-    }
+    reach(owner, named(name, descriptor));
   }
 
   private void load(Code from, Type used) {
@@ -269,18 +237,15 @@ final class LibraryCheck {
       Class.forName(type.getClassName(), false, loader);
     } catch (ClassNotFoundException | NoClassDefFoundError e) {
       String user = from.owner().name.replace('/', '.') + "." + from.method().name;
-      found(from, lacks(user, e), e);
+      throw refusal(lacks(user, e), e);
     } catch (LinkageError e) {
-      found(from, "the class " + type.getClassName() + " cannot be loaded: " + e, e);
+      throw refusal("the class " + type.getClassName() + " cannot be loaded: " + e, e);
     }
   }
 
-  private void found(Code from, String fault, Throwable cause) {
-    String text = fault + ". If no task runs that code, say -D " + PARAMETER + "=false";
-    if (from.sure()) {
-      throw new InvalidJobException(text, cause);
-    }
-    warning = warning.or(() -> Optional.of(text));
+  private static InvalidJobException refusal(String fault, Throwable cause) {
+    return new InvalidJobException(
+        fault + ". If no task runs that code, say -D " + PARAMETER + "=false", cause);
   }
 
   /** Tells people that some code needs the class that the JVM has missed. */

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -28,10 +29,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Input on the local disk in the place of GFS. */
+@InternalApi
 public final class LocalFiles {
+
+  static final InputCheck.Source PIECES =
+      new InputCheck.Source() {
+        @Override
+        public byte[] head(JobSpec job, Split split) throws IOException {
+          return LocalFiles.head(split);
+        }
+
+        @Override
+        public void copy(JobSpec job, Split split, byte[] head, Path to) throws IOException {
+          LocalFiles.copy(job, split, head, to);
+        }
+      };
 
   private LocalFiles() {}
 
@@ -41,7 +57,6 @@ public final class LocalFiles {
   }
 
   /** The local disk, for a reader of tables. */
-  @InternalApi
   public static LogSource source() {
     return new LocalTree();
   }
@@ -67,8 +82,20 @@ public final class LocalFiles {
     return LogSource.await(FolderSkipping.apply(job, input, new LocalTree()::read));
   }
 
-  /** Gives a run's finished output its log, if it is to be a table that has one. */
+  /**
+   * Checks a run's finished output against its range, and gives it its log if it is to have one.
+   */
   static void addLog(TableWrite write, Path output) throws IOException {
+    if (RunRange.isIn(write.parameters())) {
+      try (Stream<Path> all = Files.walk(output)) {
+        RunRange.checkLocal(
+            write,
+            all.filter(Files::isRegularFile)
+                .map(part -> "/" + output.relativize(part.getParent()))
+                .distinct()
+                .toList());
+      }
+    }
     if (write.log().isPresent()) {
       Map<String, byte[]> log =
           LogSource.await(
@@ -82,24 +109,14 @@ public final class LocalFiles {
   }
 
   /** See {@link ChainRun.Backend#checkInput}. */
-  static List<String> check(String input, Optional<Class<?>> row, Map<String, String> parameters)
+  static void check(String input, Optional<Class<?>> row, Map<String, String> parameters)
       throws IOException {
-    return InputCheck.check(
+    InputCheck.check(
         LogSource.await(
             LoggedInput.listed(new LocalTree(), List.of(NativeText.fileName(input)), parameters)),
         row,
         parameters,
-        new InputCheck.Source() {
-          @Override
-          public byte[] head(JobSpec job, Split split) throws IOException {
-            return LocalFiles.head(split);
-          }
-
-          @Override
-          public void copy(JobSpec job, Split split, byte[] head, Path to) throws IOException {
-            LocalFiles.copy(job, split, head, to);
-          }
-        });
+        PIECES);
   }
 
   /**

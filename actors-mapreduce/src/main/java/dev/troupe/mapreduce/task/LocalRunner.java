@@ -11,17 +11,19 @@ import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.output.EmptyParts;
 import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.mapreduce.task.skipped.SkippedRecords;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,7 +33,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a whole job in the thread that calls it, on local files: so that breakpoints in user code
@@ -54,6 +55,9 @@ public final class LocalRunner {
   /** Where the first part without rows belongs, if the table has no other. */
   private Path firstEmpty;
 
+  /** Null until a record is skipped. */
+  private Path skippedList;
+
   private LocalRunner(JobSpec job, JobClasses classes, Path folder) {
     this.job = job;
     this.classes = classes;
@@ -73,9 +77,10 @@ public final class LocalRunner {
    */
   public static SortedMap<String, Long> run(JobSpec job, ClassLoader loader)
       throws IOException, TaskFailure {
-    ParameterWarnings.of(job)
-        .forEach(text -> LoggerFactory.getLogger(LocalRunner.class).warn(text));
-    return InputWarnings.logged(job.name(), toEnd(job, loader).counters());
+    Class<?> mapper = new JobClasses(job, loader).mapperClass();
+    ParameterCheck.checkNames(mapper, job.parameters());
+    ParameterCheck.checkEffect(mapper, job.parameters(), List.of(job));
+    return toEnd(job, loader).counters();
   }
 
   /**
@@ -102,6 +107,7 @@ public final class LocalRunner {
       Map<String, String> parameters,
       JobLoader loader)
       throws IOException, TaskFailure, InterruptedException {
+    ParameterCheck.checkNames(chain.getClass(), parameters);
     Path output = newOutput(outputFolder);
     try (TemporaryFolder steps = TemporaryFolder.beside(output)) {
       ChainRun run =
@@ -128,6 +134,7 @@ public final class LocalRunner {
       JobClasses classes = new JobClasses(job, loader);
       Path output = newOutput(job.outputFolder());
       long begun = System.currentTimeMillis();
+      OptionalColumns.check(job, classes, new LocalTree(), LocalFiles.PIECES);
       JobSpec ready = withBounds(withSideFiles(job, folder.path()), classes, folder.path());
       LocalRunner runner = new LocalRunner(ready, classes, folder.path());
       runner.run(output, jars(loader));
@@ -146,18 +153,6 @@ public final class LocalRunner {
             .map(Path::toString)
             .toList()
         : List.of();
-  }
-
-  /** Says so if the job asks for more heap than this JVM has. */
-  @InternalApi
-  public static Optional<String> heapWarning(JobSpec job) {
-    // A collector does not count one of its survivor spaces.
-    long megabytes = (Runtime.getRuntime().maxMemory() >> 20) * 8 / 7;
-    return job.parameters().containsKey("job.heap-megabytes") && job.heapMegabytes() > megabytes
-        ? Optional.of(
-            "the job asks for more heap than this process has; -D job.heap-megabytes=%s on the command line gives it to a local run"
-                .formatted(job.heapMegabytes()))
-        : Optional.empty();
   }
 
   private static Path newOutput(String folder) {
@@ -219,6 +214,10 @@ public final class LocalRunner {
       Path parts = Files.createDirectory(beside.path().resolve("output"));
       LocalGuard.run(folder, parts, () -> runTasks(inputs, listings, parts));
       versions.check(jars);
+      Optional<String> refusal = AbsentField.refusal(job.parameters(), counters);
+      if (refusal.isPresent()) {
+        throw new InvalidJobException(refusal.get());
+      }
       LocalFiles.addLog(
           TableWrite.of("local", TableWrite.withColumns(job, classes.outputColumns())), parts);
       beside.moveOut(parts, output);
@@ -318,34 +317,45 @@ public final class LocalRunner {
   private MapResult map(JobSpec ofInput, Split split) throws IOException, TaskFailure {
     byte[] head = LocalFiles.head(split);
     Path input = LocalFiles.input(ofInput, split, head, folder);
-    List<Long> skip = new ArrayList<>();
+    Map<Long, String> causes = new TreeMap<>();
     while (true) {
       try {
-        AttemptId id = new AttemptId("local", TaskId.map(maps), skip.size());
+        AttemptId id = new AttemptId("local", TaskId.map(maps), causes.size());
+        JobSpec spec = SkippedRecords.withCauses(ofInput, causes);
         MapTask task =
             new MapTask(
-                id, ofInput, split, input, head, List.copyOf(skip), folder, Optional.empty());
+                id,
+                spec,
+                split,
+                input,
+                head,
+                List.copyOf(causes.keySet()),
+                folder,
+                Optional.empty());
         MapResult result = MapRun.run(task, classes, SETTINGS, TaskStatus.local());
-        count(result.counters());
+        countTask(result.counters());
         return result;
       } catch (TaskFailure e) {
-        skip.add(badRecord(e));
+        causes.put(badRecord(e), e.fault().text());
       }
     }
   }
 
-  private ReduceResult reduce(int partition, List<ReduceTask.Segment> segments) throws TaskFailure {
-    List<Long> skip = new ArrayList<>();
+  private ReduceResult reduce(int partition, List<ReduceTask.Segment> segments)
+      throws IOException, TaskFailure {
+    Map<Long, String> causes = new TreeMap<>();
     while (true) {
       try {
-        AttemptId id = new AttemptId("local", TaskId.reduce(partition), skip.size());
+        AttemptId id = new AttemptId("local", TaskId.reduce(partition), causes.size());
+        JobSpec spec = SkippedRecords.withCauses(job, causes);
         ReduceTask task =
-            new ReduceTask(id, job, segments, List.copyOf(skip), folder, Optional.empty());
+            new ReduceTask(
+                id, spec, segments, List.copyOf(causes.keySet()), folder, Optional.empty());
         ReduceResult result = ReduceRun.run(task, classes, SETTINGS, TaskStatus.local());
-        count(result.counters());
+        countTask(result.counters());
         return result;
       } catch (TaskFailure e) {
-        skip.add(badRecord(e));
+        causes.put(badRecord(e), e.fault().text());
       }
     }
   }
@@ -356,6 +366,23 @@ public final class LocalRunner {
       throw failure;
     }
     return failure.fault().record();
+  }
+
+  /** Also adds the task's skipped records to the job's list, which outlasts the run. */
+  private void countTask(SortedMap<String, Long> ofTask) throws IOException {
+    count(ofTask);
+    Path list = SkippedRecords.fileIn(folder);
+    if (Files.exists(list)) {
+      if (skippedList == null) {
+        skippedList = Files.createTempFile("troupe-skipped-", ".json");
+      }
+      try (OutputStream out = Files.newOutputStream(skippedList, StandardOpenOption.APPEND)) {
+        Files.copy(list, out);
+      }
+      Files.delete(list);
+      long skipped = ofTask.getOrDefault(Counters.SKIPPED_RECORDS, 0L);
+      counters.merge(SkippedRecords.KEPT_IN + skippedList, skipped, Long::sum);
+    }
   }
 
   private void count(SortedMap<String, Long> more) {

@@ -6,7 +6,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
-import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.TableShape;
@@ -47,10 +47,7 @@ record LocalSteps(
     JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
     writers.put(output, spec);
     try {
-      LocalRunner.heapWarning(spec).ifPresent(loader::warnOnce);
-      JobStatus ended = LocalRunner.toEnd(spec, loader.classLoader());
-      InputWarnings.of(ended.counters()).forEach(loader::warnOnce);
-      return ended;
+      return LocalRunner.toEnd(spec, loader.classLoader());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (TaskFailure e) {
@@ -90,13 +87,22 @@ record LocalSteps(
   }
 
   @Override
-  public List<String> checkInput(
-      String input, Optional<Class<?>> row, Map<String, String> parameters) {
+  public List<String> absoluteFiles(String input) {
+    return files(input).stream().map(new LocalTree()::absolute).toList();
+  }
+
+  @Override
+  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
     try {
-      return LocalFiles.check(input, row, parameters);
+      LocalFiles.check(input, row, parameters);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> parameters) {
+    OptionalColumns.check(inputs, row, parameters, new LocalTree(), LocalFiles.PIECES);
   }
 
   @Override
@@ -144,6 +150,7 @@ record LocalSteps(
       for (Map.Entry<String, String> step : named.entrySet()) {
         Files.move(Path.of(step.getValue()), all.resolve(step.getKey()));
       }
+      Files.createDirectory(all.resolve(ListingRules.OUTPUTS_MARK));
       folder.moveOut(all, target);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -69,7 +69,10 @@ final class MapOutput implements MapSink {
     combiner =
         classes
             .combiner()
-            .map(own -> new CombinerCalls(own, classes, parameters, tally, status, maxRecord))
+            .map(
+                own ->
+                    new CombinerCalls(
+                        own, classes, parameters, task.folder(), tally, status, maxRecord))
             .orElse(null);
     if (combiner != null) {
       combiner.begin();

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a map task has made.
@@ -12,6 +13,7 @@ import java.util.SortedMap;
  *     first one at 0. 0 bytes if there is no pair in it
  * @param counters by name: the engine's ({@link Counters}) and the job's own
  */
+@InternalApi
 public record MapResult(Path output, List<Long> lengths, SortedMap<String, Long> counters) {
 
   /** Where a partition begins in {@link #output}. */

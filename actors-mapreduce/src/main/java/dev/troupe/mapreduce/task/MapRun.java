@@ -6,22 +6,23 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.input.BadInput;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.input.Lines;
 import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.rows.RowReader;
+import dev.troupe.mapreduce.task.skipped.SkippedRecords;
 import dev.troupe.mapreduce.task.sort.Run;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Convert;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a map task in the thread that calls it (§3.1, steps 3 and 4). */
+@InternalApi
 public final class MapRun {
-
-  /** Each takes one of the task's counters. */
-  private static final int MOST_NAMED_FILES = 3;
 
   private final MapTask task;
   private final JobClasses classes;
@@ -30,12 +31,13 @@ public final class MapRun {
   private final Parameters parameters;
   private final MapSink output;
   private final Set<Long> skip;
+  private final SkippedRecords skipped;
 
   /** How many records the readers have given so far, over all files of the task. */
   private long records;
 
-  private long unreadable;
-  private int binaryFiles;
+  /** How many of those were left out. */
+  private long leftOut;
 
   /** A {@link WholeTaskMapper} that has begun, and its context; else null. */
   private Mapper<Object, Object, Object, Object> shared;
@@ -54,6 +56,7 @@ public final class MapRun {
             ? new DirectOutput(task, classes, settings, tally, status)
             : new MapOutput(task, classes, settings, parameters, tally, status);
     skip = new HashSet<>(task.skip());
+    skipped = new SkippedRecords(task.folder(), job);
   }
 
   /** Runs the task; whatever goes wrong is a {@link TaskFailure}. */
@@ -69,7 +72,8 @@ public final class MapRun {
           status,
           () -> {
             MapRun run = new MapRun(task, classes.of(task.job()), settings, status);
-            try (run.output) {
+            try (run.output;
+                run.skipped) {
               return run.run(place);
             }
           });
@@ -108,10 +112,13 @@ public final class MapRun {
       shared.end(ofShared);
     }
     Run run = output.finish();
-    long skipped = skippedOf(records) + unreadable;
-    tally.add(Counters.MAP_INPUT_RECORDS, records + unreadable - skipped);
-    if (skipped > 0) {
-      tally.add(Counters.SKIPPED_RECORDS, skipped);
+    tally.add(Counters.MAP_INPUT_RECORDS, records - leftOut);
+    String input = task.job().parameters().get(MapperInputs.NUMBER);
+    if (input != null) {
+      tally.add(Counters.OF_INPUT + input, tally.counters().get(Counters.MAP_INPUT_RECORDS));
+    }
+    if (skipped.count() > 0) {
+      tally.add(Counters.SKIPPED_RECORDS, skipped.count());
     }
     return new MapResult(run.file(), run.lengths(), tally.counters());
   }
@@ -120,8 +127,9 @@ public final class MapRun {
   private void map(MapInput input, AtomicReference<String> place) throws Exception {
     String file = input.piece().split().path();
     BadInput bad = new BadInput(file, task.job().skipBadRecords());
+    bad.onSkip((where, cause) -> skipped.add(file, where, cause));
     TaskContext context =
-        new TaskContext(parameters, file, tally, status) {
+        new TaskContext(parameters, file, task.folder(), tally, status) {
           @Override
           void take(Object key, Object value) {
             output.emit(key, value);
@@ -153,10 +161,17 @@ public final class MapRun {
             try {
               mapper.map(reader.key(), reader.value(), context);
             } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
-              place.set(place(file, reader.where()));
-              throw e;
+              if (!isMisfit(mapper, e)) {
+                place.set(place(file, reader.where()));
+                throw e;
+              }
+              leftOut++;
+              skipped.add(file, reader.where(), e.getMessage());
             }
           }
+        } else {
+          leftOut++;
+          skipped.addDeadly(file, reader.where(), records);
         }
         output.check();
         records++;
@@ -169,11 +184,7 @@ public final class MapRun {
       }
     }
     status.alive();
-    unreadable += bad.skipped();
     bad.counters().forEach(tally::add);
-    if (bad.isBinary() && binaryFiles++ < MOST_NAMED_FILES) {
-      tally.add(InputWarnings.binary(file), 1);
-    }
   }
 
   /** What does the mapper's work on a line's bytes; null if the mapper needs a String. */
@@ -187,8 +198,10 @@ public final class MapRun {
         : null;
   }
 
-  /** How many of so many records were left out. */
-  private long skippedOf(long records) {
-    return skip.stream().filter(record -> record < records).count();
+  /** A conversion refuses a row before it writes any of it, so skipping needs no new attempt. */
+  private boolean isMisfit(Object mapper, Throwable thrown) {
+    return task.job().skipBadRecords()
+        && mapper instanceof Convert.Copy
+        && thrown instanceof BadValue;
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A map task with all that it needs on the local disk.
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     delete
  * @param jar the job's classes
  */
+@InternalApi
 public record MapTask(
     AttemptId id,
     JobSpec job,

@@ -27,6 +27,9 @@ public final class MapperInputs {
   /** As a {@link #parameter} of one input, it replaces the job's size of splits. */
   public static final String SPLIT_BYTES = "job.stage.split-bytes";
 
+  /** The parameter by which the job of one input knows its number, from 1. */
+  static final String NUMBER = "job.input.number";
+
   private MapperInputs() {}
 
   /** The parameter that names the mapper of an input. */
@@ -83,8 +86,7 @@ public final class MapperInputs {
         return only(job, input);
       }
     }
-    throw new InvalidJobException(
-        "the node that has planned the job knows no mapper for each input: upgrade it");
+    throw new InvalidJobException("no input of the job has the map task " + map);
   }
 
   private static Map<String, String> parametersOf(JobSpec job, int input) {
@@ -97,6 +99,7 @@ public final class MapperInputs {
                 all.put(name.substring(prefix.length()), value);
               }
             });
+    all.put(NUMBER, String.valueOf(input + 1));
     return all;
   }
 

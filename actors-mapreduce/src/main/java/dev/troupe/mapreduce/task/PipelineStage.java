@@ -14,12 +14,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param name the pipeline's
  * @param number from 1 to {@code count}
  * @param work what the stage does, for people
- * @param output the pipeline's; only the last stage of one that a command or application runs has
- *     it
  */
 @InternalApi
-public record PipelineStage(
-    String pipeline, String name, int number, int count, String work, Optional<String> output) {
+public record PipelineStage(String pipeline, String name, int number, int count, String work) {
 
   /** The parameter that only a stage has. */
   public static final String NUMBER = "job.stage.number";
@@ -34,8 +31,7 @@ public record PipelineStage(
       Pattern.compile("/\\.mapreduce/(_temporary-[\\w.-]+)/step-\\d+");
 
   private static final Pattern NAME =
-      Pattern.compile(
-          "(.*?), stage (\\d{1,9}) of (\\d{1,9}): (.*?)(?:, to (/.*))?", Pattern.DOTALL);
+      Pattern.compile("(.*?), stage (\\d{1,9}) of (\\d{1,9}): (.*)", Pattern.DOTALL);
 
   /** Whether the job runs the user's lambdas, although its mapper and reducer are Troupe's. */
   public static boolean is(JobSpec job) {
@@ -64,8 +60,7 @@ public record PipelineStage(
                     name.group(1),
                     Integer.parseInt(name.group(2)),
                     Integer.parseInt(name.group(3)),
-                    name.group(4),
-                    Optional.ofNullable(name.group(5))));
+                    name.group(4)));
   }
 
   public boolean isLast() {

@@ -6,9 +6,11 @@ import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.join.JoinTypes;
 import dev.troupe.mapreduce.task.output.OutputRing;
 import dev.troupe.mapreduce.task.output.PairWriter;
+import dev.troupe.mapreduce.task.skipped.SkippedRecords;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
 import dev.troupe.mapreduce.task.sort.Run;
 import dev.troupe.mapreduce.task.sort.SortSettings;
+import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.nio.file.Path;
@@ -16,8 +18,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a reduce task in the thread that calls it (§3.1, steps 5 and 6). */
+@InternalApi
 public final class ReduceRun {
 
   private final ReduceTask task;
@@ -26,6 +30,7 @@ public final class ReduceRun {
   private final TaskStatus status;
   private final Tally tally = new Tally();
   private final Parameters parameters;
+  private final SkippedRecords skipped;
   private long bytesRead;
   private long emitted;
 
@@ -36,6 +41,7 @@ public final class ReduceRun {
     this.settings = settings;
     this.status = status;
     parameters = new Parameters(task.job().parameters());
+    skipped = new SkippedRecords(task.folder(), task.job());
   }
 
   /** Runs the task; whatever goes wrong is a {@link TaskFailure}. */
@@ -64,10 +70,11 @@ public final class ReduceRun {
             settings,
             status);
     try (writer;
+        skipped;
         MergedSegments segments = new MergedSegments(runs(), sortSettings())) {
       Emitter emitter = new Emitter(writer);
       TaskContext context =
-          new TaskContext(parameters, "", tally, status) {
+          new TaskContext(parameters, "", task.folder(), tally, status) {
             @Override
             void take(Object key, Object value) {
               emitter.emit(key, value);
@@ -98,15 +105,14 @@ public final class ReduceRun {
     Set<Long> skip = new HashSet<>(task.skip());
     long key = 0;
     long records = 0;
-    long skipped = 0;
     reducer.begin(context);
     for (; segments.nextKey(); key++) {
       status.record(key);
+      source.set(segments.key().array(), 0, segments.key().length());
       if (!skip.isEmpty() && skip.contains(key)) {
-        skipped++;
+        skipped.addDeadly("", placeOfKey(source, key), key);
         continue;
       }
-      source.set(segments.key().array(), 0, segments.key().length());
       ValueStream stream = new ValueStream(values, segments.values());
       reducer.reduce(keys.read(source), stream, context);
       emitter.check();
@@ -115,10 +121,19 @@ public final class ReduceRun {
     status.record(-1);
     reducer.end(context);
     emitter.check();
-    tally.add(Counters.REDUCE_INPUT_KEYS, key - skipped);
+    tally.add(Counters.REDUCE_INPUT_KEYS, key - skipped.count());
     tally.add(Counters.REDUCE_INPUT_RECORDS, records);
-    if (skipped > 0) {
-      tally.add(Counters.SKIPPED_RECORDS, skipped);
+    if (skipped.count() > 0) {
+      tally.add(Counters.SKIPPED_RECORDS, skipped.count());
+    }
+  }
+
+  /** The key's own constructor may be what has failed. */
+  private String placeOfKey(ByteSource source, long number) {
+    try {
+      return "the key " + PlainText.of(classes.keys().read(source));
+    } catch (RuntimeException unreadable) {
+      return "key number " + number + " of " + task.id().task();
     }
   }
 

@@ -13,6 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param fileLength when the job was planned
  * @param fileId of the file that had the path then; 0 to read whichever has it now
  */
+@InternalApi
 @Growing
 public record Split(String path, long start, long end, long fileLength, @InternalApi long fileId)
     implements KryoMessage {
@@ -23,7 +24,6 @@ public record Split(String path, long start, long end, long fileLength, @Interna
   }
 
   /** The same bytes of the file with this id. */
-  @InternalApi
   public Split withFileId(long id) {
     return new Split(path, start, end, fileLength, id);
   }

@@ -11,6 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
  * piece, passes each piece to {@link #take} and keeps as many of its bytes as that says, until
  * {@link #isComplete()} or the end of the file.
  */
+@InternalApi
 public interface SplitCut {
 
   /** How many bytes of the file's beginning {@code head} has, if the file is that long. */
@@ -26,7 +27,6 @@ public interface SplitCut {
    * Takes the bytes up to an offset before the split's end without seeing them. It may then take
    * more behind the split than the reader needs. False if it has to see them.
    */
-  @InternalApi
   default boolean skipTo(long offset) {
     return false;
   }

@@ -2,7 +2,10 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Parameters;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What user code is given to work with. Each use has a subclass, so that the JIT compiler sees only
@@ -12,10 +15,13 @@ abstract class TaskContext implements Context<Object, Object> {
 
   private final Parameters parameters;
   private final String file;
+  private final Path folder;
+  private final Map<String, Path> sideFiles = new ConcurrentHashMap<>();
   private final Tally tally;
   private final TaskStatus status;
 
-  TaskContext(Parameters parameters, String file, Tally tally, TaskStatus status) {
+  TaskContext(Parameters parameters, String file, Path folder, Tally tally, TaskStatus status) {
+    this.folder = folder;
     this.parameters = parameters;
     this.file = file;
     this.tally = tally;
@@ -45,6 +51,11 @@ abstract class TaskContext implements Context<Object, Object> {
   @Override
   public String file() {
     return file;
+  }
+
+  @Override
+  public Path sideFile(String name) {
+    return sideFiles.computeIfAbsent(name, any -> SideCopies.fresh(parameters, name, folder));
   }
 
   @Override

@@ -20,7 +20,7 @@ final class TaskFaults {
     // Behind its inputs a pipeline's records are whole blocks or groups, which must not be skipped.
     status.hideRecords(isStage && !StageClasses.readsSource(job));
     try {
-      return FormerRules.during(job, task);
+      return task.call();
     } catch (FaultException e) {
       Fault fault = e.fault();
       throw new TaskFailure(fault.kind() == Fault.Kind.BAD_JOB ? badJob(job, e) : fault, e);

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How far an attempt is.
@@ -9,4 +10,5 @@ import dev.troupe.kryo.KryoMessage;
  * @param total bytes that it has to read in all, as far as it knows
  * @param records of the input, or keys in a reduce task
  */
+@InternalApi
 public record TaskProgress(long done, long total, long records) implements KryoMessage {}

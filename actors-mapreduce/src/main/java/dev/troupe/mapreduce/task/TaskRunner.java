@@ -10,6 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  * with a {@link TaskFailure}, never with anything else; stages complete, and progress is told, on
  * threads of the runner.
  */
+@InternalApi
 public interface TaskRunner extends AutoCloseable {
 
   /** Runs a map task; its output is complete and closed when the stage completes. */
@@ -28,25 +29,21 @@ public interface TaskRunner extends AutoCloseable {
    * Whether it hands its tasks to {@link MapRun} and {@link ReduceRun} as they are. Those can read
    * a replica's file, and hand their output over through a ring.
    */
-  @InternalApi
   default boolean allowsShortCircuit() {
     return false;
   }
 
   /** Whether it runs tasks in child JVMs, and has none now. */
-  @InternalApi
   default boolean isCold() {
     return false;
   }
 
   /** Why it cannot run the tasks of users' jobs; empty if it can. */
-  @InternalApi
   default String whyNoSandbox() {
     return "its runner has no sandbox";
   }
 
   /** The processes in which its tasks run now. */
-  @InternalApi
   default JobProcesses processes() {
     return JobProcesses.NONE;
   }

@@ -7,6 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
  * How far a task is, in memory that it may share with another process: so it is known even of a
  * child JVM that has died, and saying it costs next to nothing for each record.
  */
+@InternalApi
 public final class TaskStatus {
 
   public static final int BYTES = 40;
@@ -18,7 +19,6 @@ public final class TaskStatus {
   private static final int PAUSES = 32;
 
   private final ByteBuffer memory;
-  private final ByteBuffer pauses;
   private long signs;
 
   /** The sign bit while records are hidden: their numbers then show progress, but name none. */
@@ -26,8 +26,6 @@ public final class TaskStatus {
 
   public TaskStatus(ByteBuffer memory) {
     this.memory = memory;
-    // A program that was compiled against release 0.2 has 32 for BYTES.
-    pauses = memory.limit() < BYTES ? ByteBuffer.allocate(8) : memory.slice(PAUSES, 8);
   }
 
   /** In this process alone. */
@@ -41,7 +39,7 @@ public final class TaskStatus {
     memory.putLong(TOTAL, 0);
     memory.putLong(RECORD, -1);
     memory.putLong(SIGNS, 0);
-    pauses.putLong(0, 0);
+    memory.putLong(PAUSES, 0);
   }
 
   /** The task begins; no record is being worked on. */
@@ -49,7 +47,7 @@ public final class TaskStatus {
     memory.putLong(DONE, 0);
     memory.putLong(TOTAL, total);
     memory.putLong(RECORD, -1);
-    pauses.putLong(0, 0);
+    memory.putLong(PAUSES, 0);
     alive();
   }
 
@@ -78,16 +76,15 @@ public final class TaskStatus {
 
   /** The task has paused so often in a row for its worker to take its output; 0 when it goes on. */
   void paused(long times) {
-    pauses.putLong(0, times);
+    memory.putLong(PAUSES, times);
   }
 
   /**
    * Grows while the task waits for its worker. That is no fault of the job, and no progress either:
    * an attempt whose write to GFS hangs needs a backup task (§3.6).
    */
-  @InternalApi
   public long pauses() {
-    return pauses.getLong(0);
+    return memory.getLong(PAUSES);
   }
 
   public TaskProgress progress() {

@@ -24,8 +24,7 @@ final class UserTrace {
           MapRun.class.getName(),
           ReduceRun.class.getName(),
           KeySample.class.getName(),
-          TaskFaults.class.getName(),
-          FormerRules.class.getName());
+          TaskFaults.class.getName());
 
   private UserTrace() {}
 

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /** Reads the footers of files of Parquet, a few at once. */
-final class Footers {
+public final class Footers {
   private Footers() {}
 
   /** Blocks, and makes one call at a time. */
@@ -29,23 +29,28 @@ final class Footers {
     if (all.isEmpty()) {
       return;
     }
-    BinaryFormat parquet = BinaryFormat.named(BinaryFormat.PARQUET);
     Object inTurn = new Object();
     Tables.await(
         Batches.flatMap(
             all,
-            file -> {
-              Split end = Outlines.end(FileList.whole(file.path(), file.bytes()));
-              return facts(
-                      files, end, new RangeCut(parquet, end, column -> false, InputFilter.NONE))
-                  .thenApply(
-                      facts -> {
-                        synchronized (inTurn) {
-                          take.accept(file, facts);
-                        }
-                        return List.of();
-                      });
-            }));
+            file ->
+                of(files, file.path(), file.bytes())
+                    .thenApply(
+                        facts -> {
+                          synchronized (inTurn) {
+                            take.accept(file, facts);
+                          }
+                          return List.of();
+                        })));
+  }
+
+  public static CompletionStage<FileFacts> of(JobFiles files, String path, long length) {
+    Split end = Outlines.end(FileList.whole(path, length));
+    return facts(
+        files,
+        end,
+        new RangeCut(
+            BinaryFormat.named(BinaryFormat.PARQUET), end, column -> false, InputFilter.NONE));
   }
 
   private static CompletionStage<FileFacts> facts(JobFiles files, Split file, RangeCut cut) {

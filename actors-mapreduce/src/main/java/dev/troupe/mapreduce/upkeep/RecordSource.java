@@ -10,10 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes a table's columns as the Java record that reads and writes its rows. */
-@InternalApi
 public final class RecordSource {
   /** Keywords, literals, and the methods of Object that no component may be named after. */
   private static final Set<String> RESERVED =

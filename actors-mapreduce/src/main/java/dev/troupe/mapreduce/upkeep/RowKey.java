@@ -106,9 +106,19 @@ final class RowKey {
   }
 
   /** Null stands for a missing value. */
-  @SuppressWarnings("ReferenceEquality") // The rows of a file share their list.
   List<String> of(AnyRow row, String file) {
-    String[] texts = new String[columns.size()];
+    return texts(values(row, file));
+  }
+
+  static List<String> texts(List<Object> values) {
+    String[] texts = new String[values.size()];
+    Arrays.setAll(texts, i -> values.get(i) == null ? null : text(values.get(i)));
+    return Arrays.asList(texts);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The rows of a file share their list.
+  private List<Object> values(AnyRow row, String file) {
+    Object[] values = new Object[columns.size()];
     try {
       if (row.columns() != bound) {
         places =
@@ -118,25 +128,24 @@ final class RowKey {
         bound = row.columns();
       }
       for (int i = 0; i < places.length; i++) {
-        Object value =
+        values[i] =
             places[i] < 0
                 ? null
                 : new Conversion(row.sources().get(places[i]), Conversion.Aim.FOUND)
                     .field(row.values()[places[i]], columns.get(i));
-        texts[i] = value == null ? null : text(value);
       }
     } catch (BadValue e) {
       throw new InvalidJobException(file + ": " + e.getMessage(), e);
     }
-    return Arrays.asList(texts);
+    return Arrays.asList(values);
   }
 
   /**
-   * Likewise for a row of the table. It refuses a file that stores a key in a type whose values
+   * The values of a row of the table. It refuses a file that stores a key in a type whose values
    * would not equal the table's, as 17.0 is not the text 17, and the float 0.1 not the double.
    */
-  List<String> ofStored(AnyRow row, String file) {
-    List<String> texts = of(row, file);
+  List<Object> ofStored(AnyRow row, String file) {
+    List<Object> values = values(row, file);
     for (int i = 0; i < places.length; i++) {
       Object value = places[i] < 0 ? null : row.values()[places[i]];
       Column column = columns.get(i);
@@ -146,7 +155,7 @@ final class RowKey {
             case DOUBLE -> !(value instanceof Float);
             default -> true;
           };
-      if (texts.get(i) != null && !comparable) {
+      if (values.get(i) != null && !comparable) {
         throw new InvalidJobException(
             "%s stores the column %s as %s, and the table's newest files as %s%s"
                 .formatted(
@@ -157,7 +166,7 @@ final class RowKey {
                     ADVICE));
       }
     }
-    return texts;
+    return values;
   }
 
   /** All readers ignore a name's case, but only some take {@code orderId} for {@code order_id}. */

@@ -7,25 +7,33 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.table.AnyRow;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnLists;
+import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.where.Comparison;
+import dev.troupe.mapreduce.where.Conditions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
-/**
- * Tells a task the rows that a deletion or an upsert takes out of a table. A missing value matches
- * nothing.
- */
-@InternalApi
+/** Tells a task the rows that a deletion or an upsert takes out of a table. */
 public final class RowMatch {
-  /** The parameter of a deletion: for each column of the {@link RowKey} its texts, in JSON. */
-  static final String VALUES = "job.table.values";
+  /** The parameter of a deletion with its {@link Conditions}, in JSON. */
+  private static final String WHERE = "job.table.where";
+
+  /**
+   * In its place if they only name values, which workers of 0.6 take too: for each column of the
+   * {@link RowKey} its texts, in JSON.
+   */
+  private static final String VALUES = "job.table.values";
 
   /** The side file of an upsert: the sorted digests of its keys, one on each line. */
   static final String KEYS = "table-keys";
@@ -36,11 +44,57 @@ public final class RowMatch {
   private static final int LINE = RowKey.DIGITS + 1;
 
   private final RowKey key;
-  private final Predicate<List<String>> matches;
+  private final Predicate<List<Object>> matches;
 
-  private RowMatch(RowKey key, Predicate<List<String>> matches) {
+  private RowMatch(RowKey key, Predicate<List<Object>> matches) {
     this.key = key;
     this.matches = matches;
+  }
+
+  /** The parameters by which a deletion's tasks get its conditions. */
+  static Map<String, String> parameters(
+      List<Comparison> comparisons, List<Column> columns, Map<String, String> given) {
+    if (comparisons.stream().allMatch(one -> one.operator() == Comparison.Operator.EQUAL)) {
+      Conditions conditions = new Conditions(comparisons, columns, given);
+      return Map.of(
+          VALUES,
+          PlainText.json(
+              IntStream.range(0, columns.size())
+                  .mapToObj(i -> RowKey.texts(List.copyOf(conditions.valuesOf(i))))
+                  .toList()));
+    }
+    List<List<String>> each =
+        comparisons.stream()
+            .map(
+                one ->
+                    List.of(one.column(), one.operator().name(), Objects.toString(one.value(), "")))
+            .toList();
+    return Map.of(
+        WHERE,
+        PlainText.json(
+            List.of(each, ColumnLists.text(columns), given.getOrDefault(Conditions.ZONE, ""))));
+  }
+
+  private static Conditions conditions(List<JsonValue> where) {
+    String zone = where.get(2).asString();
+    return new Conditions(
+        where.get(0).asList().stream()
+            .map(JsonValue::asList)
+            .map(
+                one ->
+                    new Comparison(
+                        one.get(0).asString(),
+                        Comparison.Operator.valueOf(one.get(1).asString()),
+                        one.get(2).asString()))
+            .toList(),
+        ColumnLists.parse(where.get(1).asString()),
+        zone.isEmpty() ? Map.of() : Map.of(Conditions.ZONE, zone));
+  }
+
+  /** A missing value matches no text. */
+  private static RowMatch byTexts(RowKey key, Predicate<List<String>> matches) {
+    return new RowMatch(
+        key, values -> !values.contains(null) && matches.test(RowKey.texts(values)));
   }
 
   /** Empty if the job takes out no rows. */
@@ -49,7 +103,11 @@ public final class RowMatch {
       return Optional.empty();
     }
     RowKey key = new RowKey(parameters);
-    if (parameters.asMap().containsKey(VALUES)) {
+    if (parameters.asMap().containsKey(WHERE)) {
+      return Optional.of(
+          new RowMatch(
+              key, conditions(JsonValue.parse(parameters.asMap().get(WHERE)).asList())::test));
+    } else if (parameters.asMap().containsKey(VALUES)) {
       List<Set<String>> values =
           JsonValue.parse(parameters.asMap().get(VALUES)).asList().stream()
               .map(
@@ -57,7 +115,7 @@ public final class RowMatch {
                       texts.asList().stream().map(JsonValue::asString).collect(Collectors.toSet()))
               .toList();
       return Optional.of(
-          new RowMatch(
+          byTexts(
               key,
               texts ->
                   IntStream.range(0, texts.size())
@@ -66,7 +124,7 @@ public final class RowMatch {
     // Mapped, so that a task's heap does not grow with the keys.
     try (FileChannel file = FileChannel.open(SideFiles.find(parameters, KEYS))) {
       ByteBuffer digests = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
-      return Optional.of(new RowMatch(key, texts -> contains(digests, key.digest(texts))));
+      return Optional.of(byTexts(key, texts -> contains(digests, key.digest(texts))));
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
@@ -92,7 +150,6 @@ public final class RowMatch {
 
   /** Whether this row of the file goes. */
   public boolean test(AnyRow row, String file) {
-    List<String> texts = key.ofStored(row, file);
-    return !texts.contains(null) && matches.test(texts);
+    return matches.test(key.ofStored(row, file));
   }
 }

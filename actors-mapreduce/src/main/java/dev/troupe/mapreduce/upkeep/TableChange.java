@@ -10,13 +10,13 @@ import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.Rewrite.Operation;
+import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.filter.RowFilter;
@@ -27,9 +27,10 @@ import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Convert;
-import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.table.WholeRows;
+import dev.troupe.mapreduce.where.Comparison;
+import dev.troupe.mapreduce.where.Conditions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,19 +42,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A deletion, an upsert or a compaction, as a chain that runs once, in the process that has made
  * it. It is started with its {@link #inputs}, its {@link #parameters} and the table as its output.
  */
-@InternalApi
 public abstract class TableChange implements Chain {
   /** The user's parameters that the jobs on the table's own rows get. Others could lose rows. */
   private static final Set<String> PASSED =
       Set.of(
           "input.partition-time-zone",
           "output.compression",
+          "output.ignore-properties",
           "job.attempts",
           "job.heap-megabytes",
           "job.limit-seconds",
@@ -65,7 +65,6 @@ public abstract class TableChange implements Chain {
    * @param rowsRemoved those that are deleted, or replaced by an upsert's
    * @param filesWritten in place of the rewritten ones
    */
-  @InternalApi
   public record Result(long rowsAdded, long rowsRemoved, int filesRewritten, int filesWritten) {}
 
   final JobFiles files;
@@ -79,13 +78,13 @@ public abstract class TableChange implements Chain {
   }
 
   /**
-   * Deletes the rows in which each of these columns has one of its values.
+   * Deletes the rows that pass these {@link Conditions}.
    *
    * @param dryRun only counts them
    */
   public static TableChange delete(
-      JobFiles files, TableState table, Map<String, List<String>> values, boolean dryRun) {
-    return new Delete(files, table, values, dryRun);
+      JobFiles files, TableState table, List<String> conditions, boolean dryRun) {
+    return new Delete(files, table, conditions, dryRun);
   }
 
   /** Adds the rows of the inputs in place of those with the same values in the key's columns. */
@@ -120,7 +119,6 @@ public abstract class TableChange implements Chain {
     Map<String, String> all = new TreeMap<>(given);
     all.put(WriteMode.PARAMETER, WriteMode.APPEND.word());
     all.put(OutputKinds.KIND, table.hasLog() ? "delta" : "parquet");
-    all.put(JobFormat.NEEDS_TABLES, "true");
     return all;
   }
 
@@ -137,7 +135,6 @@ public abstract class TableChange implements Chain {
   static Map<String, String> ofJob(ChainRun chain, Map<String, String> own) {
     Map<String, String> all = new TreeMap<>(chain.parameters().asMap());
     all.keySet().retainAll(PASSED);
-    all.put(JobFormat.NEEDS_TABLES, "true");
     all.putAll(own);
     return all;
   }
@@ -187,52 +184,44 @@ public abstract class TableChange implements Chain {
   }
 
   private static final class Delete extends TableChange {
-    private final Map<String, List<String>> texts;
+    private final List<Comparison> comparisons;
     private final List<Column> key;
     private final boolean dryRun;
 
-    Delete(JobFiles files, TableState table, Map<String, List<String>> texts, boolean dryRun) {
+    Delete(JobFiles files, TableState table, List<String> texts, boolean dryRun) {
       super(files, table);
       if (texts.isEmpty()) {
-        throw new InvalidJobException("a deletion needs a column and its values");
+        throw new InvalidJobException("a deletion needs a condition");
       }
-      this.texts = texts;
+      List<String> names = ColumnNames.of(table.shape().columns());
+      comparisons =
+          texts.stream()
+              .map(text -> Comparison.parse(text, names, table.path() + " has no column"))
+              .toList();
       this.dryRun = dryRun;
-      key = RowKey.columns(table, texts.keySet());
-      texts.forEach((column, own) -> UpkeepRules.checkSpellings(table, column, own));
+      key = RowKey.columns(table, comparisons.stream().map(Comparison::column).distinct().toList());
+      for (String column : ColumnNames.of(key)) {
+        UpkeepRules.checkSpellings(table, column, Conditions.spelledOut(comparisons, column));
+      }
     }
 
     @Override
     boolean takes(String parameter) {
-      return super.takes(parameter) || parameter.equals("input.time-zone");
+      return super.takes(parameter) || parameter.equals(Conditions.ZONE);
     }
 
     @Override
     public Steps.Step run(Steps steps) throws InterruptedException {
       ChainRun chain = (ChainRun) steps;
-      Map<Column, List<Object>> values = new LinkedHashMap<>();
-      for (Column column : key) {
-        values.put(
-            column,
-            texts.get(column.name()).stream()
-                .map(text -> UpkeepRules.value(text, column, steps.parameters()))
-                .toList());
-      }
-      String json =
-          PlainText.json(
-              values.values().stream()
-                  .map(own -> own.stream().map(RowKey::text).toList())
-                  .toList());
-      Map<String, String> searching =
-          ofSearch(
-              chain,
-              FindRows.class,
-              key,
-              Map.of(
-                  RowMatch.VALUES,
-                  json,
-                  RowFilter.PARAMETER,
-                  UpkeepRules.filter(values).toParameter()));
+      List<String> names = ColumnNames.of(table.shape().columns());
+      // Unlike the key, these tell which have no type.
+      List<Column> columns =
+          key.stream().map(one -> table.shape().columns().get(names.indexOf(one.name()))).toList();
+      Conditions conditions = new Conditions(comparisons, columns, steps.parameters().asMap());
+      Map<String, String> match =
+          RowMatch.parameters(comparisons, columns, steps.parameters().asMap());
+      Map<String, String> searching = ofSearch(chain, FindRows.class, key, match);
+      searching.put(RowFilter.PARAMETER, conditions.filter(column -> true).toParameter());
       chain.backend().rewrite(Rewrite.begun(Operation.DELETE, table));
       Steps.Step search = chain.runWith(new FindRows(), inputs(), searching);
       Map<File, Long> found = found(search);
@@ -241,14 +230,14 @@ public abstract class TableChange implements Chain {
         return search;
       }
       FileRewriter rewriter = new FileRewriter(files, chain, table, List.copyOf(found.keySet()));
-      Steps.Step rest =
-          rewriter.copy(ofMatching(chain, key, Map.of(RowMatch.VALUES, json)), Optional.empty());
+      Steps.Step rest = rewriter.copy(ofMatching(chain, key, match), Optional.empty());
 
       result =
           new Result(0, sum(found), found.size(), rewriter.gather(rest, sum(found), rest.folder()));
       // Only their folders are known of the files that another writer adds.
-      values.keySet().removeIf(column -> !table.shape().partitionedBy().contains(column.name()));
-      searching.put(RowFilter.PARAMETER, UpkeepRules.filter(values).toParameter());
+      searching.put(
+          RowFilter.PARAMETER,
+          conditions.filter(table.shape().partitionedBy()::contains).toParameter());
       InputFilter filter =
           InputFilter.of(
               JobBuilder.describe(
@@ -289,7 +278,7 @@ public abstract class TableChange implements Chain {
 
     @Override
     boolean takes(String parameter) {
-      return !FIXED.contains(parameter);
+      return !FIXED.contains(parameter) && !parameter.startsWith(RunRange.PARAMETER);
     }
 
     /** The keys are taken from the converted rows, so they are those that the table will have. */

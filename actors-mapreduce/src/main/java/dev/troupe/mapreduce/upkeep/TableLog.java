@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The work that only a table with a log has, as a service that the module {@code
  * actors-mapreduce-delta} provides. Its methods block, and refuse with an {@code
  * InvalidJobException}.
  */
-@InternalApi
 public interface TableLog {
   /**
    * One version in a table's history.
@@ -27,7 +25,6 @@ public interface TableLog {
    * @param rows of the whole table; empty if the log does not count them
    * @param change how many more than in the version before
    */
-  @InternalApi
   record Version(
       long number,
       Instant time,
@@ -44,7 +41,6 @@ public interface TableLog {
    *
    * @param version the new one; empty if the table was as asked already
    */
-  @InternalApi
   record Restored(OptionalLong version, int filesAdded, int filesRemoved) {}
 
   /**
@@ -53,7 +49,6 @@ public interface TableLog {
    * @param retain how long old versions stay readable; empty for what the table's properties say
    * @param force allows less than those
    */
-  @InternalApi
   record Retention(Optional<Duration> retain, boolean force, boolean dryRun, Instant now) {}
 
   /**
@@ -61,7 +56,6 @@ public interface TableLog {
    *
    * @param whyLogStays names a property of the table by which expired entries may stay
    */
-  @InternalApi
   record Vacuumed(
       List<FileTree.Entry> data, List<FileTree.Entry> log, Optional<String> whyLogStays) {}
 

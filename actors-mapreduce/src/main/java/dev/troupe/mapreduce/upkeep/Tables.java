@@ -25,13 +25,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Opens and describes tables without a job. Its methods block, and refuse with an {@link
  * InvalidJobException}.
  */
-@InternalApi
 public record Tables(JobFiles files) {
   private static final Pattern VERSIONED = Pattern.compile("(.+)@v(\\d{1,18})");
 
@@ -44,7 +42,6 @@ public record Tables(JobFiles files) {
    * @param columns one is optional unless it is known to have a value in each row
    * @param rows empty for a format whose files do not count them
    */
-  @InternalApi
   public record Description(TableState table, List<Column> columns, OptionalLong rows) {
     public long bytes() {
       return table.files().stream().mapToLong(TableState.File::bytes).sum();

@@ -1,22 +1,16 @@
 package dev.troupe.mapreduce.upkeep;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
-import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
-import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
-import dev.troupe.mapreduce.task.table.Conversion;
 import dev.troupe.mapreduce.task.table.FileFacts;
 import dev.troupe.mapreduce.task.table.FolderColumns;
-import dev.troupe.mapreduce.task.table.Rows;
-import dev.troupe.mapreduce.task.table.Scalars;
+import dev.troupe.mapreduce.where.Conditions;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,9 +29,6 @@ final class UpkeepRules {
   static final int MOST_NAMES = 4_000;
 
   private static final int MOST_LOGGED_FILES = 100_000;
-
-  /** More values would cost each task more than they let it skip. */
-  private static final int MOST_FILTERED = 1_000;
 
   private static final Set<Column.Kind> TIMES =
       Set.of(Column.Kind.TIME, Column.Kind.DATE_TIME, Column.Kind.INSTANT);
@@ -111,56 +102,11 @@ final class UpkeepRules {
             .toList();
   }
 
-  /** The value that the user's text is in this column. */
-  static Object value(String text, Column column, Parameters parameters) {
-    try {
-      Object value =
-          new Conversion(new Scalars(parameters, Rows.Syntax.FOLDER), Conversion.Aim.FOUND)
-              .field(text, column);
-      if (value == null) {
-        throw new BadValue("an empty text is no " + column.typeName()).in(column.name());
-      }
-      return value;
-    } catch (BadValue e) {
-      throw new InvalidJobException(e.getMessage(), e);
-    }
-  }
-
-  /** Lets a job skip the folders and row groups that have none of a column's values. */
-  static RowFilter filter(Map<Column, List<Object>> values) {
-    List<RowFilter.Term> terms = new ArrayList<>();
-    values.forEach(
-        (column, own) -> {
-          if (column.kind() != Column.Kind.BYTES && own.size() <= MOST_FILTERED) {
-            terms.add(
-                new RowFilter.Term(
-                    column.name(),
-                    own.stream()
-                        .map(value -> new RowFilter.Range(value, true, value, true))
-                        .toList()));
-          }
-        });
-    return new RowFilter(terms);
-  }
-
-  /**
-   * Refuses a value that the table's folders have only in another spelling, such as {@code 01} for
-   * {@code 1}. A column that no file notes is compared as text, so its rows would be missed.
-   */
+  /** See {@link Conditions#checkSpellings}. */
   static void checkSpellings(TableState table, String column, Collection<String> texts) {
-    if (!table.isFolderText(column)) {
-      return;
-    }
-    Set<String> there = folderTexts(table.files().stream().map(File::path), column);
-    Map<String, String> alike = new HashMap<>();
-    there.forEach(text -> alike.put(FolderColumns.looseValue(text), text));
-    for (String text : texts) {
-      String other = alike.get(FolderColumns.looseValue(text));
-      if (other != null && !there.contains(text)) {
-        throw new InvalidJobException(
-            "the folders of %s have %s=%s and not %s, and no file notes whether those are one value, so nothing was changed; write it as they do"
-                .formatted(table.path(), column, other, text));
-      }
+    if (table.isFolderText(column)) {
+      Conditions.checkSpellings(
+          table.path(), column, folderTexts(table.files().stream().map(File::path), column), texts);
     }
   }
 

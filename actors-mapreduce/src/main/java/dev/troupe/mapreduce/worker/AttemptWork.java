@@ -16,9 +16,6 @@ import dev.troupe.mapreduce.storage.OutputCommit;
 import dev.troupe.mapreduce.storage.ShortCircuit;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
-import dev.troupe.mapreduce.task.FormerRules;
-import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.JobFormatRules;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
@@ -56,12 +53,8 @@ import org.slf4j.LoggerFactory;
  */
 final class AttemptWork {
 
-  /**
-   * What came out.
-   *
-   * @param lengths of a map task: bytes for each reduce task
-   */
-  record Result(long[] lengths, SortedMap<String, Long> counters) {}
+  /** What came out. */
+  record Result(SortedMap<String, Long> counters) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(AttemptWork.class);
 
@@ -71,6 +64,7 @@ final class AttemptWork {
   private final LocalDisk disk;
   private final Folder folder;
   private final JobJars jars;
+  private final SkippedLists skipped;
 
   /** Told how much is done, from 0 to 1, on any thread. */
   private final DoubleConsumer progress;
@@ -85,6 +79,7 @@ final class AttemptWork {
     this.disk = new LocalDisk(setup.io());
     this.folder = folder;
     this.jars = jars;
+    this.skipped = new SkippedLists(id, files, disk);
     this.progress = progress;
   }
 
@@ -97,19 +92,8 @@ final class AttemptWork {
   }
 
   private RunMap withItsMapper(RunMap order) {
-    JobSpec spec = MapperInputs.ofTask(inFormat(order.spec(), order.format()), id.task().number());
+    JobSpec spec = MapperInputs.ofTask(order.spec(), id.task().number());
     return new RunMap(id, spec, order.split(), order.skip(), order.format());
-  }
-
-  /** In the format of release 0.2 a task must give what a worker of that release would. */
-  private static JobSpec inFormat(JobSpec spec, int format) {
-    if (format == JobFormat.CURRENT) {
-      return spec;
-    }
-    if (JobFormatRules.needsCurrent(spec)) {
-      throw new InvalidJobException(JobFormat.NEEDS_UPGRADE);
-    }
-    return FormerRules.on(spec);
   }
 
   private CompletionStage<Result> map(RunMap order, Path own) {
@@ -170,12 +154,31 @@ final class AttemptWork {
   private CompletionStage<MapResult> runMap(
       RunMap order, byte[] head, Path input, Path work, Consumer<TaskProgress> ran) {
     return jars.of(id.job(), order.spec())
-        .thenCombine(
-            made(work),
-            (job, empty) ->
-                new MapTask(
-                    id, job.spec(), order.split(), input, head, order.skip(), empty, job.jar()))
-        .thenCompose(task -> orStopped(() -> setup.runner().map(task, ran)));
+        .thenCompose(
+            job ->
+                skipped
+                    .withCauses(job.spec(), order.skip())
+                    .thenCombine(
+                        made(work),
+                        (spec, empty) ->
+                            new MapTask(
+                                id,
+                                spec,
+                                order.split(),
+                                input,
+                                head,
+                                order.skip(),
+                                empty,
+                                job.jar())))
+        .thenCompose(
+            task ->
+                skipped.noting(order.spec(), work, orStopped(() -> setup.runner().map(task, ran))))
+        .thenCompose(
+            result ->
+                skipped
+                    .keep(order.spec(), work, result.counters())
+                    .thenApply(
+                        counters -> new MapResult(result.output(), result.lengths(), counters)));
   }
 
   /**
@@ -197,14 +200,14 @@ final class AttemptWork {
     return disk.get(
         () -> {
           folder.keep(id, result);
-          return new Result(
-              result.lengths().stream().mapToLong(Long::longValue).toArray(), result.counters());
+          return new Result(result.counters());
         });
   }
 
   CompletionStage<Result> reduce(RunReduce order, Path own, List<Segment> segments) {
-    return CompletableFuture.completedStage(order.spec())
-        .thenCompose(spec -> jars.of(id.job(), inFormat(spec, order.format())))
+    return skipped
+        .withCauses(order.spec(), order.skip())
+        .thenCompose(spec -> jars.of(id.job(), spec))
         .thenCompose(
             job -> {
               Function<Path, ReduceTask> in =
@@ -219,7 +222,14 @@ final class AttemptWork {
   }
 
   private CompletionStage<ReduceResult> runReduce(ReduceTask task) {
-    return orStopped(() -> setup.runner().reduce(task, this::ran));
+    return skipped
+        .noting(task.job(), task.folder(), orStopped(() -> setup.runner().reduce(task, this::ran)))
+        .thenCompose(
+            result ->
+                skipped
+                    .keep(task.job(), task.folder(), result.counters())
+                    .thenApply(
+                        counters -> new ReduceResult(result.output(), result.length(), counters)));
   }
 
   private CompletionStage<Result> reduceToFile(ReduceTask task) {
@@ -241,8 +251,7 @@ final class AttemptWork {
                       lost ->
                           lost.isPresent()
                               ? again(run, lost.get(), task.folder(), otherwise)
-                              : run.thenApply(
-                                  result -> new Result(new long[0], result.counters())));
+                              : run.thenApply(result -> new Result(result.counters())));
             });
   }
 
@@ -274,7 +283,7 @@ final class AttemptWork {
         };
     return orStopped(
             () -> new OutputCommit(files, id.job(), spec).saveDraft(id, part, disk, onPiece))
-        .thenApply(done -> new Result(new long[0], counters));
+        .thenApply(done -> new Result(counters));
   }
 
   /** The runner's folder must be empty. */

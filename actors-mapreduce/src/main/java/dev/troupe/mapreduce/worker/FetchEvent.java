@@ -22,7 +22,7 @@ sealed interface FetchEvent {
    * All is here.
    *
    * @param segments in the order of the map tasks
-   * @param attempts for each map task, whose output it is; none if the coordinator has chosen them
+   * @param attempts for each map task, whose output it is
    */
   record Complete(List<Segment> segments, int[] attempts) implements FetchEvent {}
 

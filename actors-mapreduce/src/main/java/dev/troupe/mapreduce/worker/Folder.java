@@ -126,9 +126,8 @@ final class Folder {
     int partitions = bytes.limit() < Integer.BYTES ? 0 : bytes.getInt();
     long end = Integer.BYTES + (long) partitions * Long.BYTES;
     boolean sound =
-        bytes.limit() == end // as release 0.2 wrote it
-            || (bytes.limit() == end + Integer.BYTES
-                && bytes.getInt((int) end) == Hashes.crc32c(bytes.array(), 0, (int) end));
+        bytes.limit() == end + Integer.BYTES
+            && bytes.getInt((int) end) == Hashes.crc32c(bytes.array(), 0, (int) end);
     if (partition < 0 || partition >= partitions || !sound) {
       throw new IOException("the output of " + attempt + " has no partition " + partition);
     }
@@ -215,7 +214,7 @@ final class Folder {
     return jobs;
   }
 
-  /** Earlier releases have left no mark, so their attempts count as one. */
+  /** A folder without the mark is a job's too, if it has attempts. */
   private boolean isJob(String name) {
     return Files.exists(job(name).resolve(MARK))
         || Stream.of(RUNNING, OUTPUTS)

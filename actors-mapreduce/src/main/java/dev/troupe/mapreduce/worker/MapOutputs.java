@@ -1,15 +1,10 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
-import dev.troupe.mapreduce.MapReduceMessage.NoOutput;
 import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
 import dev.troupe.mapreduce.MapReduceMessage.OutputCursor;
 import dev.troupe.mapreduce.MapReduceMessage.OutputPart;
-import dev.troupe.mapreduce.MapReduceMessage.OutputPiece;
-import dev.troupe.mapreduce.MapReduceMessage.ReadOutput;
-import dev.troupe.mapreduce.MapReduceMessage.ToOutputs;
 import dev.troupe.mapreduce.MapReduceSettings.Shuffle;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.storage.LocalDisk;
@@ -56,9 +51,9 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   /** Nobody needs the job's output any more. */
   record JobEnded(String job) implements Command {}
 
-  private record Asked(ToOutputs message) implements Command {}
+  private record Asked(FetchOutputs message) implements Command {}
 
-  private record Read(Address replyTo, KryoMessage answer) implements Command {}
+  private record Read(Address replyTo, OutputBatch answer) implements Command {}
 
   private final WorkerSetup setup;
   private final Shuffle settings;
@@ -72,7 +67,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
 
   private final Map<String, List<AttemptId>> committed = new HashMap<>();
   private final Set<AttemptId> unsettled = new HashSet<>();
-  private final ArrayDeque<ToOutputs> waiting = new ArrayDeque<>();
+  private final ArrayDeque<FetchOutputs> waiting = new ArrayDeque<>();
   private int reading;
 
   private MapOutputs(
@@ -90,8 +85,8 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
             .network()
             .register(
                 MapReduceActors.OUTPUTS,
-                ToOutputs.class,
-                context.messageAdapter(ToOutputs.class, Asked::new))
+                FetchOutputs.class,
+                context.messageAdapter(FetchOutputs.class, Asked::new))
             .node();
   }
 
@@ -144,7 +139,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
 
   // ---- requests
 
-  private Behavior<Command> onAsked(ToOutputs request) {
+  private Behavior<Command> onAsked(FetchOutputs request) {
     if (waiting.size() < settings.waitingReads()) { // else it is asked again
       waiting.add(request);
     }
@@ -153,17 +148,9 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
 
   private Behavior<Command> goOn() {
     while (reading < settings.reads() && !waiting.isEmpty()) {
-      ToOutputs next = waiting.remove();
+      FetchOutputs fetch = waiting.remove();
       reading++;
-      if (next instanceof FetchOutputs fetch) {
-        getContext().pipeToSelf(batch(fetch), (batch, why) -> new Read(fetch.replyTo(), batch));
-      } else if (next instanceof ReadOutput read) {
-        getContext()
-            .pipeToSelf(
-                disk.get(() -> piece(read)),
-                (piece, why) ->
-                    new Read(read.replyTo(), why == null ? piece : new NoOutput(read.map())));
-      }
+      getContext().pipeToSelf(batch(fetch), (batch, why) -> new Read(fetch.replyTo(), batch));
     }
     return this;
   }
@@ -230,15 +217,5 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
       }
     }
     return new OutputCursor(life, index, 0);
-  }
-
-  /** Blocks. For a job in the format of release 0.2. */
-  private OutputPiece piece(ReadOutput read) throws IOException {
-    Partition there = folder.partition(read.map(), read.partition());
-    long left = Math.max(0, there.length() - read.offset());
-    ByteBuffer bytes =
-        ByteBuffer.allocate((int) Math.min(left, Math.min(read.most(), settings.piece())));
-    folder.read(there, read.offset(), bytes);
-    return new OutputPiece(read.map(), read.offset(), bytes.array(), sum(bytes.array()));
   }
 }

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceSettings.Shuffle;
 import dev.troupe.mapreduce.WorkerSetup;
+import dev.troupe.mapreduce.migration.RestartedJobs;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
@@ -137,7 +138,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     this.disk = new LocalDisk(setup.io());
     this.file = file;
     this.owner = owner;
-    this.input = new ReduceInput(order.maps(), path);
+    this.input = new ReduceInput(order.maps(), RestartedJobs.firstAttempt(order.spec()), path);
     this.self =
         setup
             .network()

@@ -32,6 +32,7 @@ final class ReduceInput {
 
   private final Path file;
   private final int[] attempts;
+  private final int firstAttempt;
   private final List<Segment> segments = new ArrayList<>();
   private final Map<String, Begun> begun = new HashMap<>();
   private Set<MissingOutput> damaged = Set.of();
@@ -39,9 +40,11 @@ final class ReduceInput {
   private long end;
 
   /**
+   * @param firstAttempt the output of attempts with lower numbers is not taken
    * @param file takes all that comes from other nodes
    */
-  ReduceInput(int maps, Path file) {
+  ReduceInput(int maps, int firstAttempt, Path file) {
+    this.firstAttempt = firstAttempt;
     this.file = file;
     this.attempts = new int[maps];
     Arrays.fill(attempts, NONE);
@@ -55,6 +58,7 @@ final class ReduceInput {
   boolean needs(OutputPart part) {
     return part.map() < attempts.length
         && attempts[part.map()] == NONE
+        && part.attempt() >= firstAttempt
         && !damaged.contains(new MissingOutput(part.map(), part.attempt(), true));
   }
 

@@ -15,12 +15,10 @@ import java.util.stream.Stream;
 /** Tracks a worker's lack of disk room, for its reports. */
 final class Room {
 
-  private record Failed(AttemptReport report, boolean current) {}
-
   private final SortedMap<String, String> evicted = new TreeMap<>();
 
   /** Attempts of evicted jobs, until their coordinators settle them. They have no files. */
-  private final Map<AttemptId, Failed> failed = new LinkedHashMap<>();
+  private final Map<AttemptId, AttemptReport> failed = new LinkedHashMap<>();
 
   private RoomWatch.News state = new RoomWatch.Enough();
 
@@ -50,7 +48,7 @@ final class Room {
   }
 
   /** It counts as a failure, or a task that fits nowhere would try every node. */
-  void fail(AttemptReport last, boolean current, String node) {
+  void fail(AttemptReport last, String node) {
     String text = "no room on " + node + ": " + evicted.get(last.id().job());
     AttemptReport report =
         new AttemptReport(
@@ -64,11 +62,11 @@ final class Room {
             List.of(),
             false,
             last.known());
-    failed.put(last.id(), new Failed(report, current));
+    failed.put(last.id(), report);
   }
 
-  Stream<AttemptReport> unsettled(boolean current) {
-    return failed.values().stream().filter(one -> one.current() == current).map(Failed::report);
+  Stream<AttemptReport> unsettled() {
+    return failed.values().stream();
   }
 
   void settle(AttemptId attempt) {

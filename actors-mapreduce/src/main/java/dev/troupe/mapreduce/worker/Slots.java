@@ -35,7 +35,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs a worker's tasks (§3.1). Each slot is idle, or runs a {@link TaskAttempt}. A reduce task
@@ -43,7 +42,6 @@ import org.apache.pekko.annotation.InternalApi;
  * worker tells regularly, and whenever an attempt ends, how all of them stand; whoever coordinates
  * can begin anew with that.
  */
-@InternalApi
 public final class Slots {
 
   /** The jobs and map outputs that are on the disk after a restart. */
@@ -63,7 +61,6 @@ public final class Slots {
   /** An attempt that this worker has. */
   private static final class Running {
     final ActorRef<TaskAttempt.Command> attempt;
-    final boolean current;
     final Optional<String> owner;
     final long arrival;
     AttemptReport report;
@@ -76,7 +73,6 @@ public final class Slots {
       this.attempt = attempt;
       this.owner = JobOwner.of(order.attempt().job());
       this.arrival = arrival;
-      this.current = order.isCurrent();
       this.report = TaskAttempt.running(order);
       this.hasSlot = !report.fetches();
     }
@@ -176,10 +172,10 @@ public final class Slots {
       settle(known, settle.committed());
     } else if (known != null) {
       known.attempt.tell(new TaskAttempt.Told(order));
-    } else if (order instanceof RunMap || order instanceof RunReduce) {
+    } else if (canBegin(order)) {
       // At once, so that the coordinator knows what has become of its order.
       if (room.hasEvicted(order.attempt().job())) {
-        room.fail(TaskAttempt.running(order), order.isCurrent(), self.node());
+        room.fail(TaskAttempt.running(order), self.node());
         tellAll();
       } else if (room.isEnough() && hasRoomFor(order)) {
         begin(order);
@@ -188,6 +184,12 @@ public final class Slots {
         tell(List.of(order.attempt()));
       }
     }
+  }
+
+  /** A task in another format would need other rules, so it is left to other workers. */
+  private static boolean canBegin(Order order) {
+    return (order instanceof RunMap map && map.format() == JobFormat.OF_JOBS)
+        || (order instanceof RunReduce reduce && reduce.format() == JobFormat.OF_JOBS);
   }
 
   private void settle(Running running, boolean committed) {
@@ -201,7 +203,7 @@ public final class Slots {
    * Each job may have as many reduce tasks here as there are slots, so none waits for another's.
    */
   private boolean hasRoomFor(Order order) {
-    if (order instanceof RunMap || !order.isCurrent()) {
+    if (order instanceof RunMap) {
       return busy() < setup.slots();
     }
     String job = order.attempt().job();
@@ -323,9 +325,9 @@ public final class Slots {
                   ++number,
                   setup.rack(),
                   room.isEnough() ? setup.slots() : 0,
-                  unsettled(false),
-                  JobFormat.TABLES,
-                  unsettled(true),
+                  List.of(),
+                  setup.clusterVersion().getAsInt(),
+                  unsettled(),
                   busy(),
                   declined,
                   room.full(),
@@ -337,12 +339,12 @@ public final class Slots {
     }
   }
 
-  private List<AttemptReport> unsettled(boolean current) {
+  private List<AttemptReport> unsettled() {
     Stream<AttemptReport> present =
         attempts.values().stream()
-            .filter(running -> !running.settled && running.current == current)
+            .filter(running -> !running.settled)
             .map(running -> running.report);
-    return Stream.concat(present, room.unsettled(current)).toList();
+    return Stream.concat(present, room.unsettled()).toList();
   }
 
   private List<Running> attemptsOf(String job) {
@@ -366,7 +368,7 @@ public final class Slots {
     for (Running running : attemptsOf(job)) {
       if (!running.settled) {
         if (running.report.state() != AttemptState.READY) {
-          room.fail(running.report, running.current, self.node());
+          room.fail(running.report, self.node());
           failed += running.runs() ? 1 : 0;
         }
         settle(running, false);

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.AttemptReport.MissingOutput;
 import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.MapReduceMessage.Order;
 import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsMoved;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
@@ -60,9 +59,8 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   private final AttemptWork work;
   private final ActorRef<AttemptReport> worker;
 
-  // Of a reduce task, one of them while it fetches.
-  private ActorRef<OutputFetcher.Command> outputFetcher;
-  private ActorRef<SegmentFetcher.Command> segmentFetcher;
+  /** Of a reduce task, while it fetches. */
+  private ActorRef<OutputFetcher.Command> fetcher;
 
   /** What the coordinator has said before the fetcher was there. */
   private OutputsAt early;
@@ -117,7 +115,6 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
 
   /** Of an attempt that has just begun. */
   static AttemptReport running(Order order) {
-    boolean fetches = order instanceof RunReduce && order.isCurrent();
     return new AttemptReport(
         order.attempt(),
         AttemptState.RUNNING,
@@ -127,7 +124,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
         new TreeMap<>(),
         null,
         List.of(),
-        fetches,
+        order instanceof RunReduce,
         0);
   }
 
@@ -165,22 +162,12 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     folder = opened.folder();
     RunReduce reduce = (RunReduce) order;
     ActorRef<FetchEvent> news = getContext().messageAdapter(FetchEvent.class, Fetching::new);
-    if (order.isCurrent()) {
-      outputFetcher =
-          getContext()
-              .spawn(
-                  OutputFetcher.create(reduce, setup, opened.path(), opened.file(), news),
-                  "fetcher");
-      if (early != null) {
-        outputFetcher.tell(new OutputFetcher.Announced(early));
-      }
-    } else {
-      segmentFetcher =
-          getContext()
-              .spawn(
-                  SegmentFetcher.create(
-                      order.attempt(), reduce.outputs(), setup, opened.path(), opened.file(), news),
-                  "fetcher");
+    fetcher =
+        getContext()
+            .spawn(
+                OutputFetcher.create(reduce, setup, opened.path(), opened.file(), news), "fetcher");
+    if (early != null) {
+      fetcher.tell(new OutputFetcher.Announced(early));
     }
     if (abandoned) {
       stopFetching();
@@ -189,18 +176,13 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     return this;
   }
 
-  private boolean hasFetcher() {
-    return outputFetcher != null || segmentFetcher != null;
-  }
-
   private void stopFetching() {
     getContext().getChildren().forEach(getContext()::stop);
-    outputFetcher = null;
-    segmentFetcher = null;
+    fetcher = null;
   }
 
   private Behavior<Command> onFetching(FetchEvent news) {
-    if (!hasFetcher()) {
+    if (fetcher == null) {
       return this;
     }
     if (news instanceof FetchEvent.Progress progress) {
@@ -221,9 +203,6 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     stopFetching();
     input = complete.segments();
     mapAttempts = complete.attempts();
-    if (!fetches) {
-      return reduce(); // in the format of release 0.2 it has had a slot all along
-    }
     fetches = false;
     tell(AttemptState.RUNNING, 0.5, List.of(), null, null);
     return this;
@@ -281,7 +260,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
             state,
             part,
             report.steps() + 1,
-            result == null || order.isCurrent() ? new long[0] : result.lengths(),
+            new long[0],
             result == null ? new TreeMap<>() : result.counters(),
             fault,
             missing,
@@ -295,12 +274,10 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   // ---- committed, abandoned
 
   private Behavior<Command> onOrder(Order told) {
-    if (told instanceof OutputsAt news && outputFetcher != null) {
-      outputFetcher.tell(new OutputFetcher.Announced(news));
+    if (told instanceof OutputsAt news && fetcher != null) {
+      fetcher.tell(new OutputFetcher.Announced(news));
     } else if (told instanceof OutputsAt news && folder == null) {
       early = news;
-    } else if (told instanceof OutputsMoved moved && segmentFetcher != null) {
-      segmentFetcher.tell(new SegmentFetcher.Moved(moved.outputs()));
     } else if (told instanceof Settle settle && !abandoned) {
       return settle.committed() && ended ? commit() : abandon();
     }
@@ -315,7 +292,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   private Behavior<Command> abandon() {
     abandoned = true;
     work.stop();
-    if (hasFetcher() || input != null) {
+    if (fetcher != null || input != null) {
       stopFetching();
       input = null;
       ended = true;

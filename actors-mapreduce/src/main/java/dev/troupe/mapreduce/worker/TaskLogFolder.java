@@ -34,13 +34,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The task logs on a node's disk, as {@code JOB/TASK-ATTEMPT.log}. They outlive their job, within
  * limits of size and age. All methods block, and are safe for all threads.
  */
-@InternalApi
 public final class TaskLogFolder {
 
   /** {@code reference.conf} explains them. */

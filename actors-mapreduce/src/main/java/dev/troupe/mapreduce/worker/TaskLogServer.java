@@ -23,10 +23,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Gives the task logs of this node to clients, and deletes the old ones. */
-@InternalApi
 public final class TaskLogServer extends AbstractBehavior<TaskLogServer.Command> {
 
   /** What it is told. */

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.kryo.KryoCodec;
+import dev.troupe.mapreduce.JobSnapshot;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
@@ -10,7 +11,6 @@ import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceKryo;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
 import java.util.List;
@@ -18,15 +18,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class StateTest {
 
   private static final KryoCodec CODEC = KryoCodec.of(new MapReduceKryo(), new NetKryo());
 
-  private static State begun(boolean current) {
-    return new State(current).apply(new CoordinatorBegan("job"));
+  private static State begun() {
+    return new State().apply(new CoordinatorBegan("job"));
   }
 
   private static SortedMap<String, Long> one(String counter) {
@@ -39,13 +37,12 @@ class StateTest {
   }
 
   private static State restored(State state) {
-    return State.ofSnapshot(CODEC.fromBytes(CODEC.toBytes(state.toSnapshot())));
+    return State.of((JobSnapshot) CODEC.fromBytes(CODEC.toBytes(state.toSnapshot())));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void eachTaskCountsOnceThroughLossesAndSnapshots(boolean current) {
-    State state = begun(current);
+  @Test
+  void eachTaskCountsOnceThroughLossesAndSnapshots() {
+    State state = begun();
     state.apply(done(0, 0, "records")).apply(done(1, 0, "records")).apply(new MapsLost(List.of(1)));
     state.apply(new ReduceFinished(0, one("keys")));
     state = restored(state);
@@ -61,7 +58,7 @@ class StateTest {
 
   @Test
   void theSnapshotOfThePapersJobIsUnderTwoMegabytes() {
-    State state = begun(true);
+    State state = begun();
     for (int map = 0; map < 200_000; map++) {
       state.apply(done(map, 0, "map input records"));
     }
@@ -73,7 +70,7 @@ class StateTest {
 
   @Test
   void countersOfEverNewNamesStillFitIntoAMessage() {
-    State state = begun(true);
+    State state = begun();
     for (int map = 0; map < 30_000; map++) {
       state.apply(done(map, 0, "x".repeat(100) + map));
     }
@@ -87,15 +84,5 @@ class StateTest {
         .as("the engine's own, which come late")
         .containsEntry(Counters.SKIPPED_RECORDS, 1L)
         .containsEntry(Counters.REDUCE_OUTPUT_RECORDS, 1L);
-  }
-
-  @Test
-  void binaryFilesCrowdOutNoCounter() {
-    State state = begun(true);
-    for (int map = 0; map < 10_000; map++) {
-      state.apply(done(map, 0, InputWarnings.binary("/in/" + map)));
-    }
-    state.apply(new ReduceFinished(0, one("keys")));
-    assertThat(state.counters()).hasSize(11).containsKey("keys");
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
+import dev.troupe.mapreduce.task.child.TestRunners;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,7 +51,7 @@ class ReadmeTest {
     Path jar = jar();
     ChildSettings settings = ChildSettings.of(ConfigFactory.parseResources("reference.conf"));
     try (JobLoader loader = new JobLoader(Optional.of(jar));
-        ProcessTaskRunner runner = new ProcessTaskRunner(folder.resolve("children"), settings)) {
+        ProcessTaskRunner runner = TestRunners.of(folder.resolve("children"), settings)) {
       JobSpec job =
           loader.describe(
               Initials.class.getName(),

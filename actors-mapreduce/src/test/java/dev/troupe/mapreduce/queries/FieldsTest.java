@@ -5,28 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.Filter;
 import dev.troupe.mapreduce.pipeline.InMemory;
 import dev.troupe.mapreduce.pipeline.Inputs;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
-import java.io.Serializable;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -186,44 +179,32 @@ class FieldsTest {
 
   @Test
   void constantsCachesAndFieldsOfDefineAloneAreLeftInPeace() {
-    assertThat(warningsOf(new Right())).isEmpty();
     assertThat(InMemory.run(new Right(), WORDS)).containsExactly("x", "xx");
   }
 
   static final class Optionally implements Pipeline {
     static String prefix = "";
-    static final Set<String> SEEN = new HashSet<>();
 
     @Override
     public Output define(Inputs in) {
       if (in.parameters().asMap().containsKey("prefix")) {
         prefix = in.parameters().get("prefix");
       }
-      return in.lines().filter(word -> SEEN.add(word)).map(word -> prefix + word).write(TEXT);
+      return in.lines().map(word -> prefix + word).write(TEXT);
     }
   }
 
   @Test
-  void whatARightProgramMayDoGivesAWarning() {
-    assertThat(warningsOf(new Optionally()))
-        .satisfiesExactlyInAnyOrder(
-            text -> assertThat(SourceLines.named(text)).contains("prefix = in."),
-            text -> assertThat(text).contains("changes the static field SEEN"));
+  void aStaticFieldIsRefusedOnceAnyCodeHasSetIt() {
+    assertThat(InMemory.run(new Optionally(), WORDS)).isEqualTo(WORDS);
+    Limit.least = 2;
+    Pipeline limited = in -> in.lines().filter(word -> word.length() >= Limit.least).write(TEXT);
+    assertRefused(limited, "Limit.least", "code outside the tasks has set the static field least");
+    assertThat(InMemory.run(limited, Map.of("job.task-state", "true"), WORDS)).hasSize(2);
   }
 
-  @Test
-  void soDoesALocalVariableThatFunctionsChange() {
-    AtomicLong id = new AtomicLong();
-    long[] last = {0};
-    Set<String> seen = new HashSet<>();
-    assertThat(warningsOf(in -> in.lines().map(word -> id.incrementAndGet()).write(TEXT)))
-        .singleElement()
-        .asString()
-        .contains("own copy of the function's AtomicLong");
-    assertThat(warningsOf(in -> in.lines().map(word -> last[0]++).write(TEXT))).hasSize(1);
-    assertThat(warningsOf(in -> in.lines().filter(word -> seen.add(word)).write(TEXT))).hasSize(1);
-    assertThat(warningsOf(in -> in.lines().map(word -> last[0] + seen.size()).write(TEXT)))
-        .isEmpty();
+  static final class Limit {
+    static int least;
   }
 
   static final class Singleton implements Pipeline {
@@ -273,27 +254,54 @@ class FieldsTest {
     }
   }
 
-  static final class Defaults implements Pipeline {
-    @Override
-    public Output define(Inputs in) {
-      if (in.parameters().asMap().containsKey("utc")) {
-        Locale.setDefault(Locale.ROOT);
-        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
-        System.getProperties().setProperty("words.zone", "UTC");
-      }
+  @Test
+  void soIsAPropertyOfThisProcess() {
+    System.setProperty("words.most", "3");
+    try {
+      assertRefused(
+          in -> in.lines().map(word -> word + System.getProperty("words.most")).write(TEXT),
+          "getProperty",
+          "this process has the system property words.most");
+    } finally {
+      System.clearProperty("words.most");
+    }
+    Pipeline right = in -> in.lines().map(word -> System.getProperty("user.dir")).write(TEXT);
+    assertThat(InMemory.run(right, WORDS)).hasSize(3);
+  }
+
+  private static Pipeline withDefaults(String zone, Locale locale) {
+    return in -> {
+      TimeZone.setDefault(TimeZone.getTimeZone(zone));
+      Locale.setDefault(locale);
       return in.lines().write(TEXT);
+    };
+  }
+
+  @Test
+  void soIsADefaultThatTasksDoNotHave() {
+    TimeZone zone = TimeZone.getDefault();
+    Locale locale = Locale.getDefault();
+    try {
+      assertRefused(withDefaults("Asia/Tokyo", Locale.US), "TimeZone.set", "default time zone");
+      assertRefused(withDefaults("UTC", Locale.GERMANY), "Locale.set", "default locale");
+      assertThat(InMemory.run(withDefaults("UTC", Locale.ROOT), WORDS)).isEqualTo(WORDS);
+    } finally {
+      TimeZone.setDefault(zone);
+      Locale.setDefault(locale);
     }
   }
 
   @Test
-  void aSettingThatFunctionsMayReadGivesAWarning() {
-    assertWarned(new Defaults(), "Locale.setDefault", "TimeZone.setDefault", "words.zone");
-    assertWarned(
-        in -> {
-          Lazy.get().wanted.add("a");
-          return in.lines().filter(word -> Lazy.get().wanted.contains(word)).write(TEXT);
-        },
-        "wanted.add");
+  void soIsASingletonThatDefineFills() {
+    for (int run = 0; run < 2; run++) {
+      assertRefused(
+          in -> {
+            Lazy.get().wanted.add("a");
+            return in.lines().filter(word -> Lazy.get().wanted.contains(word)).write(TEXT);
+          },
+          "wanted.add",
+          "static field only");
+    }
   }
 
   static final class Lazy {
@@ -306,78 +314,6 @@ class FieldsTest {
       }
       return only;
     }
-  }
-
-  static final class Remembers implements Pipeline {
-    static final Map<String, String> FIRST = new HashMap<>();
-    private final List<String> all = new ArrayList<>();
-
-    @Override
-    public Output define(Inputs in) {
-      return in.lines()
-          .filter(word -> all.add(word))
-          .filter(word -> FIRST.putIfAbsent(word, word) == null)
-          .write(TEXT);
-    }
-  }
-
-  static final class Tally implements Serializable {
-    long rows;
-
-    long count() {
-      return ++rows;
-    }
-  }
-
-  @Test
-  void soDoesAnyContainerThatFunctionsChange() {
-    Map<String, Integer> seen = new HashMap<>();
-    Map<String, List<String>> groups = Map.of("a", new ArrayList<>());
-    Queue<String> ids = new ArrayDeque<>(WORDS);
-    StringBuilder text = new StringBuilder(">");
-    Tally tally = new Tally();
-    assertWarned(
-        in ->
-            in.lines().filter(w -> seen.putIfAbsent(w, w.length() > 1 ? 1 : 0) == null).write(TEXT),
-        "putIfAbsent");
-    assertWarned(in -> in.lines().filter(w -> groups.get(w).add(w + 1)).write(TEXT), "groups.get");
-    assertWarned(in -> in.lines().map(w -> w + ids.poll()).write(TEXT), "ids.poll");
-    assertWarned(in -> in.lines().filter(ids::offer).write(TEXT), "ids::offer");
-    assertWarned(in -> in.lines().map(w -> text.append(w).toString()).write(TEXT), "text.append");
-    assertWarned(in -> in.lines().map(w -> tally.count()).write(TEXT), "++rows");
-    assertWarned(new Remembers(), "all.add", "FIRST.putIfAbsent");
-  }
-
-  @Test
-  void aCacheStillRunsAndAFunctionMayFillItsOwnList() {
-    Map<String, Integer> memo = new HashMap<>();
-    Pipeline caches =
-        in -> in.lines().map(w -> memo.computeIfAbsent(w, String::length)).write(TEXT);
-    assertThat(InMemory.run(caches, WORDS)).containsExactly(1, 2, 3);
-    List<String> known = new ArrayList<>(WORDS);
-    assertWarned(
-        in ->
-            in.lines()
-                .map(
-                    word -> {
-                      List<String> own = new ArrayList<>();
-                      own.add(known.get(0));
-                      return word + own;
-                    })
-                .write(TEXT));
-  }
-
-  /** There is one warning for each of these lines. */
-  private static void assertWarned(Pipeline pipeline, String... code) {
-    List<String> warnings = warningsOf(pipeline);
-    assertThat(warnings).hasSameSizeAs(code);
-    for (int i = 0; i < code.length; i++) {
-      assertThat(SourceLines.named(warnings.get(i))).contains(code[i]);
-    }
-  }
-
-  private static List<String> warningsOf(Pipeline pipeline) {
-    return Inputs.plan(pipeline, 1, new Parameters(LEAST)).warnings();
   }
 
   private static void assertRefused(Pipeline pipeline, String code, String cause) {

@@ -159,7 +159,8 @@ class MistakesTest {
   }
 
   private static boolean seen(Sale unused) {
-    return ROWS_SEEN.incrementAndGet() > 0;
+    ROWS_SEEN.incrementAndGet();
+    return true;
   }
 
   @Test

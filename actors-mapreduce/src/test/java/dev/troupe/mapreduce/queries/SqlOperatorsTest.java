@@ -240,7 +240,12 @@ class SqlOperatorsTest {
                 .write(TEXT);
     Parameters none = new Parameters(Map.of());
 
-    assertThat(newer).allMatch(pipeline -> Inputs.plan(pipeline, 1, none).needsNewWorkers());
-    assertThat(Inputs.plan(older, 1, none).needsNewWorkers()).isFalse();
+    assertThat(newer)
+        .allMatch(
+            pipeline ->
+                Inputs.plan(pipeline, 1, none)
+                    .ofAllStages()
+                    .equals(Map.of("job.needs-newer-tables", "true")));
+    assertThat(Inputs.plan(older, 1, none).ofAllStages()).isEmpty();
   }
 }

@@ -66,7 +66,7 @@ class AcceptedJobsTest {
   void splitsThatWerePackedOnceAreReadForEver() {
     byte[] packed =
         HexFormat.of().parseHex("00000002789c636060d6cfcc6340052c509a951126000024b00118");
-    assertThat(AcceptedJobs.splits(new JobAccepted("job", spec(4), List.of(), 7, 3, packed)))
+    assertThat(AcceptedJobs.splits(new JobAccepted("job", spec(4), List.of(), 7, 3, packed, 0)))
         .containsExactly(new Split("/in", 0, 5, 9), new Split("/in", 5, 9, 9));
   }
 
@@ -92,7 +92,7 @@ class AcceptedJobsTest {
   void aSecondJobOfThePapersSizeWaitsButASmallOneDoesNot() {
     JobAccepted large = AcceptedJobs.of("first", spec(4), chunks(200_000), 7);
     RegistryState state =
-        new RegistryState(10).apply(large).apply(new MapReduceEvent.JobStarted("first", 0));
+        new RegistryState(10).apply(large).apply(new MapReduceEvent.JobStarted("first", 0, null));
     assertThat(state.freeCoordinator(4, large)).isEmpty();
     assertThat(state.freeCoordinator(4, AcceptedJobs.of("b", spec(4), chunks(20_000), 7)))
         .hasValue(1);

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
@@ -12,20 +11,16 @@ import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.MapReduceKryo;
 import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
-import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
-import dev.troupe.mapreduce.chain.RegisteredChain.Driver;
 import dev.troupe.mapreduce.jobs.WordCount;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
-import dev.troupe.net.NodeClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,14 +42,14 @@ class ChainRulesTest {
   @BeforeEach
   void runTwoSteps() {
     journal(AcceptedJobs.of(CHAIN, SPEC.withParameters(Map.of(ChainJob.CLASS, "C")), List.of(), 0));
-    journal(JobStarted.of(CHAIN, new Driver(1, "n1", 0)));
+    journal(JobStarted.of(CHAIN, new ChainDriver(1, "n1", 0)));
     for (int step = 1; step <= 2; step++) {
       var begin = (ChainRules.Begin) decide(1, DriverCall.run(step, step, Optional.of(SPEC)));
-      journal(new JobAccepted(begin.job(), begin.spec(), List.of(), 0));
+      journal(new JobAccepted(begin.job(), begin.spec(), List.of(), 0, 0, null, 0));
       JobStatus done = JobStatuses.of(state.jobs().get(begin.job()), JobPhase.DONE, 1);
       journal(new JobEnded(begin.job(), done));
     }
-    journal(JobStarted.of(CHAIN, new Driver(2, "n2", 0)));
+    journal(JobStarted.of(CHAIN, new ChainDriver(2, "n2", 0)));
   }
 
   private void journal(OfRegistry event) {
@@ -91,35 +86,5 @@ class ChainRulesTest {
                 decide(2, DriverCall.of(Kind.DELETE, 2)),
                 decide(2, DriverCall.run(3, 3, Optional.of(SPEC)))))
         .hasOnlyElementsOfType(ChainRules.Fail.class);
-  }
-
-  @Test
-  void aWorkerOfTheLastReleaseDrivesNoChainBesideANewOne() {
-    MapReduceSettings settings =
-        MapReduceSettings.of(
-            ConfigFactory.parseString(
-                    "troupe.mapreduce.heartbeat-interval = 1m, troupe.mapreduce.worker-timeout = 1h")
-                .withFallback(ConfigFactory.load()));
-    KnownWorkers workers = new KnownWorkers(NodeClock.system(), settings);
-    Drivers drivers = new Drivers(NodeClock.system(), settings, workers);
-
-    workers.take(report("n1", JobFormat.PIPELINES));
-    assertThat(drivers.choose(state.chains().get(CHAIN), List.of(), true)).contains("n1");
-    workers.take(report("n2", JobFormat.TABLES));
-    assertThat(drivers.choose(state.chains().get(CHAIN), List.of("n2"), true)).contains("n2");
-  }
-
-  private static WorkerReport report(String node, int format) {
-    return new WorkerReport(
-        new Address(node, "host", 1, "worker"),
-        1,
-        1,
-        "",
-        2,
-        List.of(),
-        format,
-        List.of(),
-        0,
-        List.of());
   }
 }

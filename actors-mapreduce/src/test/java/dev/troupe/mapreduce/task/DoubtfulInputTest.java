@@ -8,14 +8,12 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.jobs.Same;
 import dev.troupe.mapreduce.streaming.StreamingJob;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
@@ -38,8 +36,8 @@ class DoubtfulInputTest {
         TestJobs.spec(job, file, folder.resolve("out"), parameters), getClass().getClassLoader());
   }
 
-  private List<String> stream(String mapper, byte[] input) throws IOException, TaskFailure {
-    return InputWarnings.of(run(new StreamingJob(), input, Map.of(StreamingJob.MAPPER, mapper)));
+  private void stream(String mapper, byte[] input) throws IOException, TaskFailure {
+    run(new StreamingJob(), input, Map.of(StreamingJob.MAPPER, mapper));
   }
 
   /** The first bytes of what pyarrow writes for pandas. */
@@ -52,17 +50,19 @@ class DoubtfulInputTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2_000})
-  void anUnknownFormatIsWarnedOf(int headerOfText) throws Exception {
+  void anUnknownFormatIsReadOnlyOnRequest(int headerOfText) throws Exception {
     byte[] bytes = new byte[4_000];
     new Random(1).nextBytes(bytes);
     Arrays.fill(bytes, 0, headerOfText, (byte) 'a');
-    assertThat(stream("cat", bytes)).singleElement().asString().contains("/in seems to be binary");
+    assertThatThrownBy(() -> stream("cat", bytes)).hasMessageContaining("seems to be binary");
+    run(new StreamingJob(), bytes, Map.of(StreamingJob.MAPPER, "cat", "input.binary", "text"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "ISO-8859-1", "UTF-16LE", "UTF-16"})
-  void textIsNot(String charset) throws Exception {
-    assertThat(stream("cat", "ORC\nMüller\1a\2b\t\33[0m\n".repeat(50).getBytes(charset))).isEmpty();
+  void textIsNotTakenForBinary(String charset) throws Exception {
+    stream("cat", "ORC\nMüller\1a\2b\t\33[0m\n".repeat(50).getBytes(charset));
+    assertThat(folder.resolve("out")).exists();
   }
 
   @ParameterizedTest

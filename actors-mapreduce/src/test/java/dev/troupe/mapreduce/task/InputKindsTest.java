@@ -152,6 +152,10 @@ class InputKindsTest {
     assertThat(run(new Grep(), json, kind, "grep.pattern=ë", "input.field=user.name"))
         .isEqualTo(json + "\t" + POSTS.lines().findFirst().orElseThrow() + "\n");
     assertThat(counters).containsEntry("records without the field", 1L);
+    assertThatThrownBy(() -> run(new WordCount(), json, kind, "input.field=user.nam"))
+        .hasMessageContaining("no record has a value in the field user.nam");
+    assertThat(run(new WordCount(), json, kind, "input.field=x", "input.absent-columns=x"))
+        .isEmpty();
   }
 
   @Test
@@ -235,7 +239,7 @@ class InputKindsTest {
   }
 
   @Test
-  void olderNodesCanReadTheJobButDoNotRunIt() {
+  void theDescriptionHasTheFormThatStoredHashesCover() {
     Stream.of(
             spec(new Revenue(), List.of(folder)),
             spec(sensors, List.of(folder)),
@@ -244,8 +248,9 @@ class InputKindsTest {
         .forEach(
             job -> {
               assertThat(job.input()).isEqualTo(InputKind.TEXT);
-              assertThat(JobFormatRules.needsCurrent(job)).isTrue();
+              assertThat(job.parameters()).containsEntry("job.needs-format", "3");
             });
-    assertThat(JobFormatRules.needsCurrent(spec(new Sort(), List.of(folder)))).isFalse();
+    assertThat(spec(new Sort(), List.of(folder)).parameters())
+        .doesNotContainKey("job.needs-format");
   }
 }

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,56 +21,80 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JobParametersTest {
-  private final List<String> warnings = new ArrayList<>();
+  /** Has a parameter of its own in one of Troupe's groups. */
+  static final class Dated implements Job {
+    @Override
+    public void define(JobBuilder job) {
+      new WordCount().define(job.name(job.parameters().get("input.date", "today")));
+      job.parameter(job.parameters().get("sets", "a"), "1");
+    }
+  }
 
   private JobSpec describe(String name, String value) throws IOException {
-    try (JobLoader loader = JobLoader.of(List.of()).warningsTo(warnings::add)) {
-      return loader.describe(
-          new WordCount(), List.of("/in"), "/out", Map.of(name, value), Optional.empty());
+    return describe(new WordCount(), Map.of(name, value));
+  }
+
+  private JobSpec describe(Job job, Map<String, String> parameters) throws IOException {
+    try (JobLoader loader = JobLoader.of(List.of())) {
+      return loader.describeAlone(job, List.of("/in"), "/out", parameters, Optional.empty());
     }
   }
 
   @ParameterizedTest
   @CsvSource({
     "csv.headers, csv.header",
+    "input.decimals, input.decimal",
+    "reducers, job.reducers",
     "cvs.header, csv.header",
     "csv.sep, csv.separator",
     "csv.delimiter, csv.separator",
     "csv.encoding, input.encoding",
+    "job.skip.bad.records, job.skip-bad-records",
     "job.heap-mb, job.heap-megabytes",
     "job.skipBadRecords, job.skip-bad-records",
     "mapreduce.job.reducers, mapreduce.job.reduces"
   })
-  void aMisspelledNameIsToldTheRightOne(String typed, String meant) throws IOException {
-    describe(typed, "false");
-    assertThat(warnings)
-        .contains("Troupe ignores the parameter %s; did you mean %s?".formatted(typed, meant));
+  void aMisspelledNameIsToldTheRightOne(String typed, String meant) {
+    assertThatThrownBy(() -> describe(typed, "false"))
+        .hasMessageStartingWith("Troupe has no parameter %s; did you mean %s?", typed, meant);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "threshold, 0",
-    "job.date, 0",
-    "job.file.x, 0",
-    "mapreduce.map.memory.mb, 1",
-    "csv.skip-lines, 1"
+    "input.locale, the nearest is",
+    "troupe.mapreduce.slots, the nearest is",
+    "output.mode, append",
+    "csv.skip-lines, reads no CSV",
+    "input.time-zone, reads no table",
+    "stream.max-growth-bytes, no streaming job"
   })
-  void onlyWhatSeemsMeantForTroupeIsWarnedOf(String name, int count) throws IOException {
-    describe(name, "1");
-    assertThat(warnings).hasSize(count);
+  void aParameterWithoutAnEffectIsRefused(String name, String why) {
+    assertThatThrownBy(() -> describe(name, "1")).hasMessageContaining(why);
+  }
+
+  @Test
+  void aJobMayHaveParametersOfItsOwn() throws IOException {
+    describe("threshold", "1");
+    describe("mapreduce.map.memory.mb", "1");
+    describe(new WordCount(), Map.of("job.day", "1", "job.own-parameters", "job.x, job.day"));
+    assertThat(describe(new Dated(), Map.of("input.date", "May")).parameters())
+        .containsEntry("input.date", "May");
+    assertThatThrownBy(() -> describe(new Dated(), Map.of("sets", "input.decimals")))
+        .hasMessageContaining("did you mean input.decimal?");
   }
 
   @Test
   void everyParameterOfTheManualIsKnown() throws IOException {
     Map<String, String> all = new TreeMap<>();
-    for (String page : List.of("input", "jobs", "records", "streaming")) {
+    for (String page : List.of("input", "jobs", "records", "streaming", "tables")) {
       Pattern.compile("(?m)^\\| `([a-z]+\\.[\\w.-]+)`")
           .matcher(Files.readString(Path.of("../docs/systems/mapreduce-" + page + ".md")))
           .results()
           .forEach(row -> all.put(row.group(1), ""));
     }
     assertThat(all).hasSizeGreaterThan(20);
-    assertThat(ParameterWarnings.of(describe("a", "b").withParameters(all))).isEmpty();
+    all.remove("output.mode");
+    ParameterCheck.checkNames(WordCount.class, all);
   }
 
   @Test
@@ -84,7 +109,6 @@ class JobParametersTest {
     assertThat(AttemptPolicy.attempts(once, TaskId.Kind.MAP)).isEqualTo(1);
     assertThat(AttemptPolicy.attempts(once, TaskId.Kind.REDUCE)).isEqualTo(4);
     describe("mapreduce.input.fileinputformat.input.dir.recursive", "true");
-    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
@@ -113,11 +137,5 @@ class JobParametersTest {
                     Path.of("/out"),
                     Map.of("mapreduce.job.reduces", "7")))
         .hasMessageContaining("is 7, but the job has 3");
-  }
-
-  @Test
-  void aHeapThatALocalRunLacksIsWarnedOf() throws IOException {
-    assertThat(LocalRunner.heapWarning(describe("job.heap-megabytes", "1000000"))).isPresent();
-    assertThat(LocalRunner.heapWarning(describe("job.heap-megabytes", "32"))).isEmpty();
   }
 }

@@ -173,7 +173,8 @@ class JobShapesTest {
 
     assertThat(MapperInputs.ofTask(planned, 1).inputs()).containsExactly("/a");
     assertThat(MapperInputs.ofTask(planned, 2).mapper()).isEqualTo(NotListed.class.getName());
-    assertThatThrownBy(() -> MapperInputs.ofTask(described, 0)).hasMessageContaining("upgrade");
+    assertThatThrownBy(() -> MapperInputs.ofTask(described, 0))
+        .hasMessageContaining("has the map task 0");
   }
 
   @Test
@@ -280,7 +281,7 @@ class JobShapesTest {
   @Test
   void onlyJobsThatUseSomethingNewNeedNewWorkers() {
     assertThat(describe(new WordCount(), Map.of(), "/in").parameters())
-        .doesNotContainKey(JobFormat.NEEDS);
+        .doesNotContainKey("job.needs-format");
     List<Job> jobs =
         List.of(
             job -> job.mapper(FirstWords.class).mapOnly(),
@@ -288,7 +289,7 @@ class JobShapesTest {
             job -> job.mapper(Readings.class).groupByFirst(1).reducer(Same.class),
             job -> job.mapper(FirstWords.class).sideFile("x", "/x").reducer(Same.class));
     for (Job job : jobs) {
-      assertThat(describe(job, Map.of(), "/in").parameters()).containsKey(JobFormat.NEEDS);
+      assertThat(describe(job, Map.of(), "/in").parameters()).containsKey("job.needs-format");
     }
   }
 

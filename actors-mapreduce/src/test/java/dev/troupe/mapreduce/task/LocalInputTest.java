@@ -151,13 +151,13 @@ class LocalInputTest {
   }
 
   @Test
-  void anInputWithoutFilesGetsAWarning() throws Exception {
+  void anInputWithoutFilesIsNamed() throws Exception {
     put("in/day/_SUCCESS", "done");
     assertThat(lines(new WordCount(), "in", Map.of())).isEmpty();
     assertThat(InputNotes.lines(counters))
         .containsExactly(
             "skipped 1 file or folder whose name begins with _ or .",
-            "warning: the input " + folder.resolve("in") + " has no file to read");
+            "the input " + folder.resolve("in") + " has no file to read");
   }
 
   @Test

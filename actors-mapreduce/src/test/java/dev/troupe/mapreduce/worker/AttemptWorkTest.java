@@ -12,14 +12,11 @@ import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
-import dev.troupe.mapreduce.task.FormerRules;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.ReduceResult;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -84,31 +81,6 @@ class AttemptWorkTest {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, JobFormat.CURRENT})
-  void onlyAJobThatRelease02HasBegunKeepsItsRules(int format, @TempDir Path folder)
-      throws Exception {
-    CompletableFuture<JobSpec> given = new CompletableFuture<>();
-    TaskRunner runner =
-        stub(
-            TaskRunner.class,
-            (self, method, arguments) -> {
-              if (!method.getName().equals("map")) {
-                return false;
-              }
-              given.complete(((MapTask) arguments[0]).job());
-              return new CompletableFuture<>();
-            });
-    Gfs gfs = stub(Gfs.class, (self, method, arguments) -> Source.single(PIECE));
-    JobSpec job = TestJobs.spec(new WordCount(), Path.of("/in"), Path.of("/out"), Map.of());
-    RunMap order = new RunMap(id, job, FileList.whole("/in", PIECE.size()), List.of(), format);
-
-    var unused = work(gfs, runner, folder, any -> {}).map(order);
-
-    assertThat(FormerRules.holdFor(new Parameters(given.get(60, SECONDS).parameters())))
-        .isEqualTo(format == 0);
-  }
-
   @Test
   void aStoppedAttemptDoesNotFetchTheRestOfItsFile(@TempDir Path folder) {
     AtomicLong read = new AtomicLong();
@@ -138,7 +110,7 @@ class AttemptWorkTest {
             csv,
             FileList.whole("/in", (long) PIECES * PIECE.size()),
             List.of(),
-            JobFormat.CURRENT);
+            JobFormat.OF_JOBS);
 
     assertThatThrownBy(() -> work.map(order).toCompletableFuture().get(60, SECONDS))
         .hasMessageContaining("stopped");
@@ -261,7 +233,7 @@ class AttemptWorkTest {
 
   private void reduce(AttemptWork work, Path folder) throws Exception {
     JobSpec spec = TestJobs.spec(new WordCount(), Path.of("/in"), Path.of("/out"), Map.of());
-    RunReduce order = new RunReduce(id, spec, List.of(), List.of(), JobFormat.CURRENT, 0);
+    RunReduce order = new RunReduce(id, spec, List.of(), List.of(), JobFormat.OF_JOBS, 0);
     work.reduce(order, folder, List.of()).toCompletableFuture().get(60, SECONDS);
   }
 
@@ -270,7 +242,7 @@ class AttemptWorkTest {
     JobFiles files = new GfsJobFiles(gfs, kit.system());
     WorkerSetup setup =
         new WorkerSetup(
-            "", 1, null, null, null, null, null, files, runner, Runnable::run, folder, null);
+            "", 1, null, null, null, null, null, files, runner, Runnable::run, folder, null, null);
     Folder own = new Folder(folder);
     AtomicReference<AttemptWork> work = new AtomicReference<>();
     JobJars jars = new JobJars(files, new LocalDisk(Runnable::run), own);

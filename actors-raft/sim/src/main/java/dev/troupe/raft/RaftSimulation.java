@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs of a Raft group, each decided by a seed: real members and clients, and a nemesis
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * after each step; then, in quiet, everybody must be served again; and at the end the clients'
  * calls are judged.
  */
+@InternalApi
 public final class RaftSimulation implements Simulation<RunReport> {
 
   private final RunSettings settings;

@@ -12,6 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Puts a member of one group on a simulated node, for the simulations of systems that stand on
  * Raft.
  */
+@InternalApi
 public final class SimulatedMember {
   /** What the nodes' configuration needs, so that the log is on the simulated disk. */
   public static final String SETTINGS =
@@ -39,7 +40,6 @@ public final class SimulatedMember {
   }
 
   /** The same for a member that may {@linkplain RaftNetwork#savesRounds save rounds}. */
-  @InternalApi
   public static GroupClient start(
       ActorSystem<?> system,
       SimNodeContext world,
@@ -50,7 +50,6 @@ public final class SimulatedMember {
   }
 
   /** Is told what a member does, in the step in which it does it. */
-  @InternalApi
   public interface Watcher {
     /** It leads this term, and its log has these members now. */
     default void leads(long term, Configuration members) {}
@@ -59,7 +58,6 @@ public final class SimulatedMember {
   }
 
   /** As {@link Raft#startMovable}. */
-  @InternalApi
   public static MovableMember startMovable(
       ActorSystem<?> system,
       SimNodeContext world,

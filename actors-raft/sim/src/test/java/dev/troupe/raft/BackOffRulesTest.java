@@ -44,7 +44,7 @@ class BackOffRulesTest {
   }
 
   private static RequestVote preVote(long term, long lastIndex, long lastTerm) {
-    return new RequestVote("n3", term, lastIndex, lastTerm, true);
+    return new RequestVote("n3", term, lastIndex, lastTerm, true, false);
   }
 
   @Test
@@ -91,7 +91,7 @@ class BackOffRulesTest {
   void soDoesAVoteThatOneAsksForWhoHasLess() {
     for (int i = 0; i < 10; i++) {
       standInVainForLong();
-      RequestVote behind = new RequestVote("n3", group.state().term() + 1, 1, 1, false);
+      RequestVote behind = new RequestVote("n3", group.state().term() + 1, 1, 1, false, false);
       assertThat(group.ask("n3", behind, VoteReply.class).granted()).isFalse();
       assertThat(asked(MOST)).as("within the usual timeout").isPositive();
     }

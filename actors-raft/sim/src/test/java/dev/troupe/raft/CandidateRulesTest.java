@@ -59,7 +59,7 @@ class CandidateRulesTest {
   @Test
   void itsVoteForItselfIsItsOnlyOne_5_2() {
     RequestVote ask = group.letStand();
-    RequestVote other = new RequestVote("n3", ask.term(), 99, ask.term(), false);
+    RequestVote other = new RequestVote("n3", ask.term(), 99, ask.term(), false, false);
     assertThat(group.ask("n3", other, VoteReply.class).granted()).isFalse();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.time.Duration;
@@ -129,13 +130,15 @@ class DeadlinesTest {
   private int lock(long millis) {
     byte[] key = {(byte) locks.size()};
     byte[] set =
-        KvCommand.encode(KvOp.SET, KvCommand.REVISED | KvCommand.RELATIVE, millis, 0, key, key);
+        KvCommand.encode(
+            KvOp.SET, Revision.HIDES_DUE_KEYS.flag() | KvCommand.RELATIVE, millis, 0, key, key);
     locks.add(new Lock(millis, new Timed(Call.Kind.WRITE, set), new ArrayList<>()));
     return key[0];
   }
 
   private void read(int lock, Call.Kind kind) {
-    byte[] get = KvCommand.encode(KvOp.GET, KvCommand.REVISED, 0, 0, new byte[] {(byte) lock});
+    byte[] get =
+        KvCommand.encode(KvOp.GET, Revision.HIDES_DUE_KEYS.flag(), 0, 0, new byte[] {(byte) lock});
     if (locks.get(lock).set().reply != null) {
       locks.get(lock).reads().add(new Timed(kind, get));
     }

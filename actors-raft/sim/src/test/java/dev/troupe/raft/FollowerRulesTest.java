@@ -241,7 +241,7 @@ class FollowerRulesTest {
   void whoHearsALeaderTakesNoNoticeOfACandidate_6() {
     group.ask("n2", append(0, 0, List.of(), 0), AppendAccepted.class);
     group.forget();
-    group.send("n3", new RequestVote("n3", TERM + 4, 9, 9, false));
+    group.send("n3", new RequestVote("n3", TERM + 4, 9, 9, false, false));
     group.sim.runFor(LEAST.minus(SLACK));
     assertThat(group.received("n3", VoteReply.class)).isEmpty();
     assertThat(group.state().term()).isEqualTo(TERM);
@@ -251,7 +251,7 @@ class FollowerRulesTest {
   void whoHasHeardNoLeaderForTheLeastElectionTimeoutVotes_6() {
     group.ask("n2", append(0, 0, List.of(), 0), AppendAccepted.class);
     group.sim.runFor(LEAST);
-    RequestVote ask = new RequestVote("n3", TERM + 4, 9, 9, false);
+    RequestVote ask = new RequestVote("n3", TERM + 4, 9, 9, false, false);
     assertThat(group.ask("n3", ask, VoteReply.class).granted()).isTrue();
   }
 }

@@ -91,7 +91,7 @@ class LeaderRulesTest {
   void itTakesNoNoticeOfACandidateAsLongAsItIsHeard_6() {
     group.followedBy("n2");
     group.sim.runFor(LEAST_ELECTION_TIMEOUT.multipliedBy(3));
-    group.send("n3", new RequestVote("n3", term + 4, 99, term, false));
+    group.send("n3", new RequestVote("n3", term + 4, 99, term, false, false));
     group.sim.runFor(SOON);
     assertThat(group.received("n3", VoteReply.class)).isEmpty();
     assertThat(group.properties.leads("n1")).isTrue();

@@ -4,11 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The first frame on a lane, from either side: who speaks, and whom it takes the other one for. A
  * port may belong to somebody else by now, or somebody else may call.
  */
+@InternalApi
 public record LaneHello(String from, String to) {
 
   private static final long MAGIC = 0x54524F5550450001L; // "TROUPE", and the version of the frames

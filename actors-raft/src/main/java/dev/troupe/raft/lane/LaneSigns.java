@@ -13,10 +13,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes a lane on which nothing comes any more. For that both sides give signs of life, whatever
- * else they send: the caller with its hello, and each of them from the other's first one on. So
- * earlier versions, which give none, get no more than one, and are not closed.
+ * else they send: the caller with its hello, and each of them from the other's first one on.
  *
- * <p>A sign looks like a message to a receiver without a name, which earlier versions ignore.
+ * <p>A sign looks like a message to a receiver without a name.
  */
 final class LaneSigns extends IdleStateHandler {
 
@@ -56,10 +55,8 @@ final class LaneSigns extends IdleStateHandler {
 
   @Override
   protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
-    if (clock != null) {
-      LOG.info("{} is closed: nothing comes from the other side any more", context.channel());
-      context.close();
-    }
+    LOG.info("{} is closed: nothing comes from the other side any more", context.channel());
+    context.close();
   }
 
   @Override

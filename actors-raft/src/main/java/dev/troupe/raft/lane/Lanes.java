@@ -3,6 +3,7 @@ package dev.troupe.raft.lane;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.LinkConditions;
+import dev.troupe.raft.version.ClusterVersion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * read, and what comes of it is written there. Where Artery has TLS, so has each lane ({@link
  * LaneTls}).
  */
+@InternalApi
 public final class Lanes {
 
   /** What nodes say to each other about lanes. */
@@ -47,7 +49,6 @@ public final class Lanes {
   /** The node {@code at} this address takes them there. */
   public record Here(String at, String host, int port) implements Message {}
 
-  private static final String FENCED = "/";
   private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
   private static final String NAME = "raft-lanes";
 
@@ -59,7 +60,7 @@ public final class Lanes {
   private final String self;
   private final LaneDoor door;
   private final Map<String, LanePeer> peers = new ConcurrentHashMap<>();
-  private volatile Names names = new Names("");
+  private volatile Names names = new Names(prefix(ClusterVersion.OF_PROGRAM));
 
   private Lanes(ActorSystem<?> system, LaneSettings settings) {
     this.settings = settings;
@@ -112,17 +113,19 @@ public final class Lanes {
   /**
    * Messages that others send to this name go there from now on.
    *
-   * @param name at most 255 characters, of ASCII
+   * @param name at most 253 characters, of ASCII
    */
   public void register(String name, ActorRef<Object> receiver) {
-    door.register(name, receiver);
-    door.register(FENCED + name, receiver);
+    ClusterVersion.ADDRESSABLE.forEach(program -> door.register(prefix(program) + name, receiver));
   }
 
-  /** From now on names the receivers so that a program before 0.6 finds none. */
-  @InternalApi
-  public void fence() {
-    names = new Names(FENCED);
+  /** From now on names the receivers so that no program before this one finds any. */
+  public void fence(int program) {
+    names = new Names(prefix(program));
+  }
+
+  private static String prefix(int program) {
+    return program == ClusterVersion.OF_PROGRAM ? program + "/" : "/";
   }
 
   /** Where this node takes lanes. */

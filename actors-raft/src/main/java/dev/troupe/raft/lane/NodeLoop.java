@@ -21,6 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
  * of a socket is handled, and what comes of it is written to sockets, without a change of threads.
  * A daemon, which lasts as long as the JVM or until nobody knows its actor system any more.
  */
+@InternalApi
 public final class NodeLoop {
 
   static final String OF_MEMBERS = "raft";
@@ -94,7 +95,6 @@ public final class NodeLoop {
   }
 
   /** For a port whose sockets share this thread, so that a request wakes no other. */
-  @InternalApi
   public Loops loops() {
     return new Loops(loop(), loop(), serverChannel(), false);
   }

@@ -6,11 +6,13 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
 
 /** Lets a dispatcher's actors run on the {@link NodeLoop}. Made by Pekko, by name. */
+@InternalApi
 public final class NodeLoopConfigurator extends ExecutorServiceConfigurator {
 
   private final DispatcherPrerequisites system;

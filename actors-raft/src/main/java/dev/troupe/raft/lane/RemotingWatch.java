@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * unreachable, and it answers no probe either. A peer that the cluster does not monitor gets the
  * pause that Pekko's remote death watch accepts, and so does one that was unreachable just now.
  */
+@InternalApi
 public final class RemotingWatch implements Extension {
 
   /** For {@link ActorSystem#registerExtension}. */

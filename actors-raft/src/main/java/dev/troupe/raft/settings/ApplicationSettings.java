@@ -9,12 +9,10 @@ import dev.troupe.raft.Configuration;
 import java.util.Collection;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
 
 /** Refuses the settings of an application under which its groups would fail without a word. */
-@InternalApi
 public final class ApplicationSettings {
   /** The folders of the included files, if the setting that they begin with is empty. */
   private static final Set<String> ROOTLESS = Set.of("/journal", "/journal/raft", "/raft");

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Troupe's own frames among a behavior's requests. Each looks like a query whose manifest has the
- * length -1, which a member of format 4 rejects without any effect.
+ * length -1.
  */
 enum Control {
   /** Stands in the log for a command that the leader has rejected, with the reason. */

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The entry by which a timer fires. A member of format 5 takes it for an unknown command.
+ * The entry by which a timer fires.
  *
  * @param command its frame; empty if the leader has rejected it
  */

@@ -3,7 +3,6 @@ package dev.troupe.raft.typed;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.SpeculativeMachine;
 import dev.troupe.raft.StateMachine;
-import dev.troupe.raft.version.ClusterVersion;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -11,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -146,8 +144,7 @@ public final class RaftBehavior<S> {
   public Supplier<StateMachine> stateMachine(ClassicActorSystemProvider system) {
     PekkoCodec codec = new PekkoCodec(system);
     handlers.forEach(handler -> logUnboundReply(handler, codec));
-    ClusterVersion version = ClusterVersion.get(system);
-    return stateMachine(codec, () -> version.refusal(6, "a timer"));
+    return stateMachine(codec);
   }
 
   /** It does not stop the start, since the handler may always reply null. */
@@ -166,13 +163,8 @@ public final class RaftBehavior<S> {
   }
 
   Supplier<StateMachine> stateMachine(Codec codec) {
-    return stateMachine(codec, Optional::empty);
-  }
-
-  private Supplier<StateMachine> stateMachine(
-      Codec codec, Supplier<Optional<String>> refusalOfTimers) {
     byte[] first = firstBytes(codec);
-    return (SpeculativeMachine.Maker) () -> new TypedMachine<>(this, codec, first, refusalOfTimers);
+    return (SpeculativeMachine.Maker) () -> new TypedMachine<>(this, codec, first);
   }
 
   byte[] firstBytes(Codec codec) {

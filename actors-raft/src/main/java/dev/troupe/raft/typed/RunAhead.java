@@ -30,7 +30,6 @@ final class RunAhead<S> {
   }
 
   private final String group;
-  private final Supplier<Optional<String>> refusalOfTimers;
   private final Handlers<S> handlers;
   private final StateHistory<S> history;
   private final Timers timers;
@@ -44,14 +43,8 @@ final class RunAhead<S> {
 
   /** The history's state has just come from its serializer. */
   RunAhead(
-      String group,
-      Codec codec,
-      Handlers<S> handlers,
-      StateHistory<S> history,
-      Timers timers,
-      Supplier<Optional<String>> refusalOfTimers) {
+      String group, Codec codec, Handlers<S> handlers, StateHistory<S> history, Timers timers) {
     this.group = group;
-    this.refusalOfTimers = refusalOfTimers;
     this.handlers = handlers;
     this.history = history;
     this.timers = timers;
@@ -133,12 +126,6 @@ final class RunAhead<S> {
     List<Timers.Change> changes =
         orRejected(
             command, "a timer of %s cannot start: %s", () -> handlers.timersOf(effect, timeMillis));
-    Optional<String> refusal =
-        changes.isEmpty() || !firing.isEmpty() ? Optional.empty() : refusalOfTimers.get();
-    if (refusal.isPresent()) {
-      history.repair();
-      throw new Rejected(refusal.get());
-    }
     history.add(frame, timeMillis, effect.state());
     lastTime = timeMillis;
     if (guardsEachCommand) {

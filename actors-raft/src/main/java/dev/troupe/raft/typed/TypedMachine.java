@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private final RaftBehavior<S> behavior;
   private final Codec codec;
   private final Handlers<S> handlers;
-  private final Supplier<Optional<String>> refusalOfTimers;
   private StateHistory<S> history;
   private Timers timers = new Timers();
   private RunAhead<S> ahead;
@@ -38,24 +36,11 @@ final class TypedMachine<S> implements SpeculativeMachine {
   private volatile Optional<String> snapshotFailure = Optional.empty();
 
   TypedMachine(RaftBehavior<S> behavior, Codec codec, byte[] firstState) {
-    this(behavior, codec, firstState, Optional::empty);
-  }
-
-  /**
-   * @param refusalOfTimers why no command may start a timer yet; only the leader asks it
-   */
-  TypedMachine(
-      RaftBehavior<S> behavior,
-      Codec codec,
-      byte[] firstState,
-      Supplier<Optional<String>> refusalOfTimers) {
-    this.refusalOfTimers = refusalOfTimers;
     this.behavior = behavior;
     this.codec = codec;
     this.handlers = new Handlers<>(behavior, codec);
     this.history = historyFrom(firstState);
-    this.ahead =
-        new RunAhead<>(behavior.group(), codec, handlers, history, timers, refusalOfTimers);
+    this.ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
   }
 
   private StateHistory<S> historyFrom(byte[] state) {
@@ -162,7 +147,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
     if (Tagged.is(Tagged.QUERY, frame)) {
       return answer(index, timeMillis, frame);
     }
-    cutShort = false; // a leader of format 4 writes no fingerprints
+    cutShort = false; // a log may have commands without fingerprints
     byte[] reply =
         Tagged.is(Tagged.TIMER, frame)
             ? applyFiring(index, timeMillis, Firing.of(frame))
@@ -225,7 +210,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
                 .formatted(command.name(), index, e),
             e);
       }
-      commit(frame, timeMillis, state()); // format 4 has no outcomes, and keeps a change in place
+      commit(frame, timeMillis, state()); // an entry without outcomes keeps a change in place
       return Tagged.of(Tagged.REJECTED, handlers.threw(command, e));
     }
     byte[] reply = handlers.reply(effect.reply());
@@ -366,7 +351,7 @@ final class TypedMachine<S> implements SpeculativeMachine {
               + e.getMessage(),
           e);
     }
-    ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers, refusalOfTimers);
+    ahead = new RunAhead<>(behavior.group(), codec, handlers, history, timers);
     snapshot.difference(behavior, codec, state()).ifPresent(why -> diverge(why, null));
     snapshot.timers().forEach(it -> handlers.misreading(it).ifPresent(why -> diverge(why, null)));
   }

@@ -20,7 +20,7 @@ final class TypedSnapshot {
 
   private static final int WITH_SUMS = 2;
 
-  /** The timers precede one of the other forms. Without any, format 5 can read the snapshot. */
+  /** The timers precede one of the other forms. Without any, this form is left out. */
   private static final int WITH_TIMERS = 3;
 
   private final List<String> commands;

@@ -3,7 +3,6 @@ package dev.troupe.raft.version;
 import static dev.troupe.raft.version.UpgradeRules.OLDEST;
 import static dev.troupe.raft.version.UpgradeRules.PROGRAM;
 
-import com.typesafe.config.Config;
 import dev.troupe.journal.JournalException;
 import dev.troupe.raft.version.UpgradeRules.View;
 import dev.troupe.raft.version.VersionExchange.Look;
@@ -13,12 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The release whose features all nodes know, as a number: 6 for 0.6. It rises by itself once every
+ * The release whose features all nodes know, as a number: 7 for 0.7. It rises by itself once every
  * node runs that release and none has {@code troupe.hold-cluster-version} on, and never falls.
  */
 public final class ClusterVersion implements Extension {
@@ -45,10 +40,16 @@ public final class ClusterVersion implements Extension {
   /** The setting that holds the version. */
   @InternalApi public static final String HOLD = "troupe.hold-cluster-version";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
+  /** Why a node cannot run beside those of an earlier cluster version, and what to do. */
+  @InternalApi
+  public static final String TOO_FAR_BEHIND =
+      "a rolling upgrade needs the cluster version %s. Stop all nodes, then start them with Troupe %s"
+          .formatted(name(OLDEST), name(PROGRAM));
 
-  /** An older program lacks this actor, and names it when it logs a dead letter. */
-  private static final String FENCE = "the-cluster-needs-troupe-" + name(PROGRAM);
+  /** The programs that may share a cluster. */
+  @InternalApi public static final List<Integer> ADDRESSABLE = List.of(OLDEST, PROGRAM);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
 
   /** Time for a node to start its further groups, and to join Pekko's cluster. */
   private static final Duration SETTLING = Duration.ofSeconds(2);
@@ -68,9 +69,8 @@ public final class ClusterVersion implements Extension {
   private final VersionFile file;
   private final ActorRef<Object> exchange;
   private final List<Supplier<Roster>> groups = new CopyOnWriteArrayList<>();
-  private final List<Function<String, CompletionStage<Boolean>>> tooOld =
-      new CopyOnWriteArrayList<>();
-  private final CompletableFuture<Void> fenced = new CompletableFuture<>();
+  private final List<Runnable> fenceListeners = new CopyOnWriteArrayList<>();
+  private volatile int addressed = PROGRAM;
   private volatile Optional<Supplier<Roster>> host = Optional.empty();
   private volatile Consumer<String> expel = node -> {};
   private volatile Supplier<Map<String, Long>> members = Map::of;
@@ -85,7 +85,7 @@ public final class ClusterVersion implements Extension {
     this.file = new VersionFile(system);
     int offered = system.settings().config().getBoolean(HOLD) ? OLDEST : PROGRAM;
     if (system.address().hasLocalScope()) {
-      standing = new Standing(offered, offered, OLDEST, offered, false);
+      standing = new Standing(offered, offered, OLDEST, offered, false, PROGRAM);
       exchange = system.ignoreRef();
       return;
     }
@@ -93,13 +93,13 @@ public final class ClusterVersion implements Extension {
     if (offered < standing.floor()) {
       LOG.warn("{} comes too late: this node cannot go back to {}", HOLD, name(offered));
     }
-    if (standing.floor() == PROGRAM) {
-      fenced.complete(null);
+    addressed = UpgradeRules.addressed(standing);
+    for (int program : ADDRESSABLE) {
+      system.systemActorOf(Behaviors.ignore(), fence(program), Props.empty());
     }
-    system.systemActorOf(Behaviors.ignore(), FENCE, Props.empty());
     exchange =
         system.systemActorOf(
-            Behaviors.supervise(VersionExchange.create(this, new ProgramProbe(system, tooOld)))
+            Behaviors.supervise(VersionExchange.create(this))
                 .onFailure(SupervisorStrategy.resume()),
             VersionExchange.NAME,
             DispatcherSelector.blocking());
@@ -110,26 +110,25 @@ public final class ClusterVersion implements Extension {
     return ID.apply(Adapter.toTyped(system.classicSystem()));
   }
 
-  /** The release of a version, such as {@code 0.6}. */
+  /** The release of a version, such as {@code 0.7}. */
   public static String name(int version) {
     return "0." + version;
   }
 
-  /** The oldest program that the node with these settings works with, as its folder says. */
-  @InternalApi
-  public static int floorOf(Config config) {
-    return VersionFile.floor(config);
+  /** An older program lacks this actor, and names it when it logs a dead letter. */
+  private static String fence(int program) {
+    return "the-cluster-needs-troupe-" + name(program);
   }
 
   /** The oldest program that this node works with. */
   @InternalApi
   public int floor() {
-    return standing.floor();
+    return Math.max(OLDEST, standing.floor());
   }
 
   /** The cluster's version, as far as this node knows. */
   public int current() {
-    return standing.version();
+    return Math.max(OLDEST, standing.version());
   }
 
   /** Why the version is below that of this node's program; empty if it is not. */
@@ -206,15 +205,9 @@ public final class ClusterVersion implements Extension {
     rosterNanos = System.nanoTime();
     Roster now = roster();
     if (standing.fresh() && now.all().isEmpty()) {
-      decide(now, Map.of(), Set.of()); // a lone founder serves its first request at once
+      decide(now, Map.of()); // a lone founder serves its first request at once
     }
     exchange.tell(Look.AT_UNKNOWN);
-  }
-
-  /** Adds a way to tell that the node at an address runs a release before 0.5. */
-  @InternalApi
-  public void refuseMixIf(Function<String, CompletionStage<Boolean>> isTooOld) {
-    tooOld.add(isTooOld);
   }
 
   /** To be called when a node has come or gone. */
@@ -223,20 +216,27 @@ public final class ClusterVersion implements Extension {
     exchange.tell(Look.AT_ALL);
   }
 
+  /** The oldest program that may get Raft's messages from this node. */
+  @InternalApi
+  public int addressed() {
+    return addressed;
+  }
+
   /**
-   * Where the system actors of the node at an address are found. Once the cluster has left older
-   * programs behind, the path leads through an actor that those lack. So they get no message, even
-   * at an address where a newer program ran a moment ago.
+   * Where the system actors of the node at an address are found. The path leads through an actor
+   * that the programs before the {@link #addressed} one lack. So they get no message, even at an
+   * address where a newer program ran a moment ago.
    */
   @InternalApi
   public String systemActorsAt(String address) {
-    return address + (fenced.isDone() ? "/system/" + FENCE + "/../" : "/system/");
+    return address + "/system/" + fence(addressed) + "/../";
   }
 
-  /** Runs the action when {@link #systemActorsAt} changes, or now if it has. */
+  /** Runs the action now, and whenever {@link #addressed} changes. */
   @InternalApi
-  public void whenFenced(Runnable action) {
-    var unused = fenced.thenRun(action);
+  public synchronized void followFence(Runnable action) {
+    fenceListeners.add(action);
+    action.run();
   }
 
   /** Why this node has ended its ActorSystem, if it has. */
@@ -267,9 +267,8 @@ public final class ClusterVersion implements Extension {
         .orElse(new Roster(hosted.role(), hosted.voters(), hosted.all()));
   }
 
-  synchronized void decide(Roster roster, Map<String, Standing> heard, Set<String> older) {
-    View view =
-        new View(roster, heard, older, System.nanoTime() - rosterNanos > SETTLING.toNanos());
+  synchronized void decide(Roster roster, Map<String, Standing> heard) {
+    View view = new View(roster, heard, System.nanoTime() - rosterNanos > SETTLING.toNanos());
     obstacles = UpgradeRules.obstacles(view);
     int floor = view.greatest(PROGRAM, Standing::floor);
     if (floor > PROGRAM) {
@@ -278,6 +277,7 @@ public final class ClusterVersion implements Extension {
     }
     Standing before = standing;
     Standing next = UpgradeRules.next(before, view);
+    UpgradeRules.tooFarBehind(next, view).ifPresent(this::endBeside);
     try {
       file.update(before, next);
     } catch (IOException | JournalException e) {
@@ -287,8 +287,9 @@ public final class ClusterVersion implements Extension {
       hasWarned = true;
       return;
     }
-    if (next.floor() == PROGRAM) {
-      fenced.complete(null);
+    if (addressed != UpgradeRules.addressed(next)) {
+      addressed = UpgradeRules.addressed(next);
+      fenceListeners.forEach(Runnable::run);
     }
     standing = next;
     if (next.version() > before.version()) {
@@ -296,14 +297,23 @@ public final class ClusterVersion implements Extension {
     }
   }
 
+  /** Parts from a node whose program has no cluster version: one of the two has to go. */
   void refuse(String name, String address, boolean isNews) {
+    if (standing.floor() < OLDEST) {
+      endBeside(name);
+      return;
+    }
     if (isNews) {
-      LOG.warn("{} is refused: it runs a Troupe before {}; upgrade it", name, name(PROGRAM));
+      LOG.warn("{} is refused: it runs a Troupe before {}; upgrade it", name, name(OLDEST));
     }
     expel.accept(address);
   }
 
-  void end(String why) {
+  private void endBeside(String name) {
+    end(name + " runs an older Troupe, and " + TOO_FAR_BEHIND);
+  }
+
+  private synchronized void end(String why) {
     if (ended.isEmpty()) {
       ended = Optional.of(why);
       LOG.error("this ActorSystem ends: {}", why);

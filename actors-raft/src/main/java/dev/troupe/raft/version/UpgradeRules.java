@@ -4,7 +4,7 @@ import dev.troupe.raft.version.Roster.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -24,18 +24,20 @@ import java.util.stream.Stream;
  */
 final class UpgradeRules {
   /** The version of this program. */
-  static final int PROGRAM = 6;
+  static final int PROGRAM = 7;
 
-  /** The oldest that may run beside it, and that of a folder which names none. */
-  static final int OLDEST = 5;
+  /** The oldest that may run beside it. */
+  static final int OLDEST = 6;
+
+  /** Stands for all earlier ones: that of a folder which names none, and of a silent node. */
+  static final int EARLIER = OLDEST - 1;
 
   /**
    * What a node knows of the others, by their addresses.
    *
-   * @param older those that were last seen with an older program
    * @param settled whether the node has had the time to learn who belongs to its cluster
    */
-  record View(Roster roster, Map<String, Standing> heard, Set<String> older, boolean settled) {
+  record View(Roster roster, Map<String, Standing> heard, boolean settled) {
     /**
      * The voters that a node without a vote knows of may all be replaced. Then any node's word
      * counts.
@@ -55,24 +57,20 @@ final class UpgradeRules {
     View ofEmptyFolder() {
       Map<String, String> knowing = roster.all();
       knowing.keySet().removeIf(node -> !heard.containsKey(node) || heard.get(node).fresh());
-      return ofVoters().isEmpty() && older.isEmpty() && !knowing.isEmpty()
-          ? new View(new Roster(roster.role(), knowing, roster.awaited()), heard, older, false)
+      return ofVoters().isEmpty() && !knowing.isEmpty()
+          ? new View(new Roster(roster.role(), knowing, roster.awaited()), heard, false)
           : this;
     }
 
     /** A voter that is not awaited counts too, while it is seen to run. */
     Stream<String> counted() {
       return roster.all().keySet().stream()
-          .filter(
-              node ->
-                  roster.awaited().containsKey(node)
-                      || heard.containsKey(node)
-                      || older.contains(node));
+          .filter(node -> roster.awaited().containsKey(node) || heard.containsKey(node));
     }
 
     int least(int own, ToIntFunction<Standing> step) {
       return counted()
-          .mapToInt(node -> heard.containsKey(node) ? step.applyAsInt(heard.get(node)) : OLDEST)
+          .mapToInt(node -> heard.containsKey(node) ? step.applyAsInt(heard.get(node)) : EARLIER)
           .reduce(own, Math::min);
     }
 
@@ -86,23 +84,22 @@ final class UpgradeRules {
   /** The floor and the version must be on disk before anybody is told of them. */
   static Standing next(Standing own, View seen) {
     View view = own.fresh() ? seen.ofEmptyFolder() : seen;
-    boolean fresh =
-        own.fresh() && view.older().isEmpty() && view.ofVoters().stream().allMatch(Standing::fresh);
+    boolean fresh = own.fresh() && view.ofVoters().stream().allMatch(Standing::fresh);
     if (fresh && isFounding(view)) {
       int first =
           view.ofVoters().stream().mapToInt(Standing::offered).reduce(own.offered(), Math::min);
-      return new Standing(own.offered(), first, first, first, false);
+      return new Standing(own.offered(), first, first, first, false, PROGRAM);
     }
     int floor = Math.min(PROGRAM, view.greatest(own.floor(), Standing::floor));
     int version = Math.min(PROGRAM, view.greatest(own.version(), Standing::version));
-    int ready = view.settled() ? own.offered() : OLDEST;
+    int ready = view.settled() ? own.offered() : EARLIER;
     if (view.roster().role() != Role.FOLLOWER) {
       boolean decides = view.settled() && !fresh;
-      ready = decides ? view.least(ready, Standing::offered) : OLDEST;
+      ready = decides ? view.least(ready, Standing::offered) : EARLIER;
       floor = decides ? Math.max(floor, view.least(ready, Standing::ready)) : floor;
       version = decides ? Math.max(version, view.least(floor, Standing::floor)) : version;
     }
-    return new Standing(own.offered(), ready, floor, version, fresh);
+    return new Standing(own.offered(), ready, floor, version, fresh, PROGRAM);
   }
 
   private static boolean isFounding(View view) {
@@ -118,15 +115,35 @@ final class UpgradeRules {
             : view.counted())
         .filter(
             node -> !view.heard().containsKey(node) || view.heard().get(node).offered() < PROGRAM)
-        .map(node -> nodes.get(node) + obstacle(node, view))
+        .map(node -> nodes.get(node) + obstacle(view.heard().get(node)))
         .sorted()
         .toList();
   }
 
-  private static String obstacle(String node, View view) {
-    if (view.heard().containsKey(node)) {
-      return " holds it";
+  private static String obstacle(Standing other) {
+    if (other == null) {
+      return " has not told its version";
     }
-    return view.older().contains(node) ? " runs an older Troupe" : " has not told its version";
+    return other.program() < PROGRAM ? " runs an older Troupe" : " holds it";
+  }
+
+  /**
+   * The oldest program that a node's Raft members may address. They use all features of {@link
+   * #OLDEST}, which that program could pass on to earlier ones until the version has risen to it.
+   */
+  static int addressed(Standing own) {
+    return own.floor() == OLDEST && own.version() == OLDEST ? OLDEST : PROGRAM;
+  }
+
+  /** Names a voter whose older program shows that the cluster is too far behind for this one. */
+  static Optional<String> tooFarBehind(Standing own, View view) {
+    return view.roster().voters().keySet().stream()
+        .filter(node -> own.floor() < OLDEST && isBehind(view.heard().get(node)))
+        .map(view.roster().voters()::get)
+        .findFirst();
+  }
+
+  private static boolean isBehind(Standing other) {
+    return other != null && other.program() < PROGRAM && !other.fresh() && other.floor() < OLDEST;
   }
 }

@@ -1,19 +1,24 @@
 package dev.troupe.raft.version;
 
 import static dev.troupe.raft.version.UpgradeRules.PROGRAM;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.raft.version.ProgramProbe.Program;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.pattern.Patterns;
 
 /**
  * Asks the other nodes how they stand, and tells them of this one. Once all are known to have this
@@ -24,6 +29,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
   static final String NAME = "cluster-version";
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration PROBE_LIMIT = Duration.ofSeconds(3);
 
   enum Look {
     AT_UNKNOWN,
@@ -31,12 +37,21 @@ final class VersionExchange extends AbstractBehavior<Object> {
     AT_ALL
   }
 
+  /** What a node runs. */
+  private enum Program {
+    /** It is silent. */
+    UNKNOWN,
+    /** It has not started Troupe, and may never. */
+    NONE,
+    WITH_VERSION,
+    TOO_OLD
+  }
+
   private record Probed(String node, Program program) {}
 
   private final ClusterVersion version;
-  private final ProgramProbe probe;
   private final Map<String, Standing> heard = new HashMap<>();
-  private final Map<String, Program> older = new HashMap<>();
+  private final Set<String> refused = new HashSet<>();
   private final Set<String> probing = new HashSet<>();
   private final Set<String> silent = new HashSet<>();
 
@@ -47,19 +62,17 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private Roster roster = Roster.NONE;
   private Standing told;
 
-  private VersionExchange(
-      ActorContext<Object> context, ClusterVersion version, ProgramProbe probe) {
+  private VersionExchange(ActorContext<Object> context, ClusterVersion version) {
     super(context);
     this.version = version;
-    this.probe = probe;
     this.told = version.standing();
   }
 
-  static Behavior<Object> create(ClusterVersion version, ProgramProbe probe) {
+  static Behavior<Object> create(ClusterVersion version) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Look.AT_UNKNOWN, INTERVAL);
-          return Behaviors.setup(context -> new VersionExchange(context, version, probe));
+          return Behaviors.setup(context -> new VersionExchange(context, version));
         });
   }
 
@@ -79,7 +92,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
     roster = withMembers(named);
     Set<String> nodes = roster.all().keySet();
     heard.keySet().retainAll(nodes);
-    older.keySet().retainAll(nodes);
+    refused.retainAll(nodes);
     silent.retainAll(nodes);
     decide();
     if (told.version() < PROGRAM) {
@@ -118,8 +131,39 @@ final class VersionExchange extends AbstractBehavior<Object> {
 
   private void probe(String node) {
     if (probing.add(node)) {
-      getContext().pipeToSelf(probe.of(node), (program, never) -> new Probed(node, program));
+      getContext()
+          .pipeToSelf(
+              programOf(node),
+              (program, late) -> new Probed(node, late == null ? program : Program.UNKNOWN));
     }
+  }
+
+  /**
+   * Tells a member without Troupe from one without this exchange, as neither would report. Pekko
+   * answers for the actors.
+   */
+  private CompletionStage<Program> programOf(String node) {
+    ActorSystem<?> system = getContext().getSystem();
+    return has(system, node, NAME)
+        .thenCompose(
+            has -> has ? completedFuture(Program.WITH_VERSION) : withoutExchange(system, node));
+  }
+
+  /** A node that is starting has its exchange before the other actors, hence the second look. */
+  private static CompletionStage<Program> withoutExchange(ActorSystem<?> system, String node) {
+    return has(system, node, "raft-heartbeats")
+        .thenCombine(has(system, node, "cluster-directory"), Boolean::logicalOr)
+        .thenApply(troupe -> troupe ? Program.TOO_OLD : Program.NONE)
+        .thenCompose(
+            other -> has(system, node, NAME).thenApply(has -> has ? Program.WITH_VERSION : other));
+  }
+
+  private static CompletionStage<Boolean> has(ActorSystem<?> system, String node, String actor) {
+    var there = system.classicSystem().actorSelection(node + "/system/" + actor);
+    return Patterns.ask(there, new Identify(actor), PROBE_LIMIT)
+        .thenApplyAsync(
+            answer -> ((ActorIdentity) answer).getActorRef().isPresent(),
+            system.executionContext());
   }
 
   private Behavior<Object> onProbed(Probed probed) {
@@ -136,24 +180,15 @@ final class VersionExchange extends AbstractBehavior<Object> {
     } else {
       silent.remove(node);
     }
-    Program before = older.remove(node);
     if (probed.program() == Program.WITH_VERSION) {
+      refused.remove(node);
       send(node, true);
       return this;
     }
     heard.remove(node);
     String name = roster.all().get(node);
     if (!isSilent && name != null) {
-      older.put(node, probed.program());
-      if (told.floor() == PROGRAM) {
-        version.refuse(name, node, before == null);
-      } else if (probed.program() == Program.TOO_OLD && before == Program.TOO_OLD) {
-        // Twice, because a node of 0.5 looks older for a moment while it starts.
-        version.end(
-            name
-                + " runs a Troupe before 0.5, which cannot share a cluster with this one. Stop all"
-                + " nodes before you upgrade, or upgrade them to 0.5 first");
-      }
+      version.refuse(name, node, refused.add(node));
     }
     decide();
     return this;
@@ -165,7 +200,6 @@ final class VersionExchange extends AbstractBehavior<Object> {
     }
     if (roster.all().containsKey(report.from())) {
       heard.put(report.from(), report.standing());
-      older.remove(report.from());
       decide();
     }
     if (report.asks()) {
@@ -175,7 +209,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
   }
 
   private void decide() {
-    version.decide(roster, heard, older.keySet());
+    version.decide(roster, heard);
     if (!version.standing().equals(told)) {
       told = version.standing();
       heard.keySet().forEach(node -> send(node, false));

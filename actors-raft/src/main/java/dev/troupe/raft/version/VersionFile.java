@@ -1,6 +1,8 @@
 package dev.troupe.raft.version;
 
+import static dev.troupe.raft.version.UpgradeRules.EARLIER;
 import static dev.troupe.raft.version.UpgradeRules.OLDEST;
+import static dev.troupe.raft.version.UpgradeRules.PROGRAM;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -28,25 +30,19 @@ final class VersionFile {
     Config config = system.settings().config();
     this.system = system;
     this.hasJournal = !config.getString(JOURNAL).isBlank();
-    this.file = path(config);
-  }
-
-  private static Path path(Config config) {
-    String key = config.getString(JOURNAL).isBlank() ? "troupe.raft.snapshot-dir" : JOURNAL;
-    return Path.of(config.getString(key), "cluster-version");
-  }
-
-  static int floor(Config config) {
-    Config kept = ConfigFactory.parseFile(path(config).toFile());
-    return kept.isEmpty() ? OLDEST : kept.getInt("floor");
+    this.file =
+        Path.of(
+            config.getString(hasJournal ? JOURNAL : "troupe.raft.snapshot-dir"), "cluster-version");
   }
 
   Standing read(int offered) {
     if (!Files.exists(file)) {
-      return new Standing(offered, OLDEST, OLDEST, OLDEST, hasJournal && isJournalNew());
+      return new Standing(
+          offered, EARLIER, EARLIER, EARLIER, hasJournal && isJournalNew(), PROGRAM);
     }
     Config kept = ConfigFactory.parseFile(file.toFile());
-    return new Standing(offered, OLDEST, kept.getInt("floor"), kept.getInt("version"), false);
+    return new Standing(
+        offered, EARLIER, kept.getInt("floor"), kept.getInt("version"), false, PROGRAM);
   }
 
   private boolean isJournalNew() {

@@ -68,11 +68,10 @@ class LaneSignsTest {
     assertThat(channel.isOpen()).isFalse();
   }
 
-  /** As earlier versions do. */
   @Test
-  void whoGivesNoSignsGetsNoneAndIsNotClosed() {
+  void whoGivesNoSignsGetsNoneAndIsClosed() {
     pass(60_000);
     assertThat(given()).isZero();
-    assertThat(channel.isOpen()).isTrue();
+    assertThat(channel.isOpen()).isFalse();
   }
 }

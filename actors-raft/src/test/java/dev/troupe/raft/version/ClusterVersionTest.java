@@ -25,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Real ActorSystems. An older program is played by a system that has only that program's actors.
  */
 class ClusterVersionTest {
+  private static final Standing RISEN_TO_6 = new Standing(6, 6, 6, 6, false, 0);
+
+  private final Queue<Standing> heardByOlder = new ConcurrentLinkedQueue<>();
   private final List<ActorSystem<?>> systems = new ArrayList<>();
 
   @TempDir Path folder;
@@ -57,6 +60,25 @@ class ClusterVersionTest {
     return system;
   }
 
+  /** Answers every report with this standing, and keeps the reports that it hears. */
+  private ActorSystem<?> older(String name, Standing standing) {
+    ActorSystem<?> system = start(name, "", "raft-heartbeats", "the-cluster-needs-troupe-0.6");
+    system.systemActorOf(
+        Behaviors.<VersionReport>receiveMessage(
+            report -> {
+              heardByOlder.add(report.standing());
+              if (report.asks()) {
+                ActorRefResolver.get(system)
+                    .resolveActorRef(report.from() + "/system/" + VersionExchange.NAME)
+                    .tell(new VersionReport(system.address().toString(), standing, false));
+              }
+              return Behaviors.same();
+            }),
+        VersionExchange.NAME,
+        Props.empty());
+    return system;
+  }
+
   private static ClusterVersion beside(ActorSystem<?> self, ActorSystem<?> other) {
     Map<String, String> voters = Map.of("other", other.address().toString());
     ClusterVersion version = ClusterVersion.get(self);
@@ -72,23 +94,23 @@ class ClusterVersionTest {
     beside(held, n1);
     ClusterVersion first = beside(n1, held);
     Await.until(first::isKnown);
-    assertThat(first.refusal(6, "a timer"))
-        .contains("a timer needs the cluster version 0.6, but that is still 0.5: other holds it");
+    assertThat(first.refusal(7, "a feature"))
+        .contains("a feature needs the cluster version 0.7, but that is still 0.6: other holds it");
 
     List.of(n1, held).forEach(ClusterVersionTest::stop);
     ActorSystem<?> again = start("n1", "");
     ActorSystem<?> released = start("n2", "");
     beside(released, again);
     ClusterVersion second = beside(again, released);
-    Await.until(() -> second.current() == 6);
+    Await.until(() -> second.current() == 7);
 
     stop(again);
-    assertThat(ClusterVersion.get(start("n1", "")).current()).isEqualTo(6);
+    assertThat(ClusterVersion.get(start("n1", "")).current()).isEqualTo(7);
   }
 
   @Test
   void aVoterWaitsForTheMembersThatAreOlderOrHoldButForNoOthers() {
-    ActorSystem<?> older = start("older", "", "raft-heartbeats", "shared-raft-beat");
+    ActorSystem<?> older = older("older", RISEN_TO_6);
     ActorSystem<?> held = start("held", "troupe.hold-cluster-version = on");
     ActorSystem<?> upgraded = start("upgraded", "");
     List.of(held, upgraded).forEach(ClusterVersion::get);
@@ -109,7 +131,7 @@ class ClusterVersionTest {
                 .containsExactlyInAnyOrder(
                     older.address() + " runs an older Troupe", held.address() + " holds it"));
     List.of(older, held).forEach(gone -> members.remove(gone.address().toString()));
-    Await.until(() -> version.current() == 6);
+    Await.until(() -> version.current() == 7);
   }
 
   @Test
@@ -117,12 +139,14 @@ class ClusterVersionTest {
     ActorSystem<?> risen = start("n1", "");
     ClusterVersion version = ClusterVersion.get(risen);
     version.include(() -> new Roster(Role.FOUNDER, Map.of(), Map.of()));
-    ActorSystem<?> older = start("n2", "");
+    ActorSystem<?> older = older("n2", RISEN_TO_6);
     ActorSystem<?> newer = start("n3", "");
     var unused = ClusterVersion.get(newer);
 
     assertThat(heardAt(older, risen)).containsExactly("plain");
     assertThat(heardAt(newer, risen)).containsExactly("fenced", "plain");
+    beside(risen, older);
+    Await.until(() -> heardByOlder.stream().anyMatch(it -> it.floor() == 7)); // so that it ends
   }
 
   private static Queue<String> heardAt(ActorSystem<?> receiver, ActorSystem<?> sender) {
@@ -146,15 +170,29 @@ class ClusterVersionTest {
   }
 
   @Test
-  void aNodeWaitsForTheLastReleaseAndEndsBesideAnEarlierOne() {
-    ClusterVersion waits =
-        beside(start("n1", ""), start("n2", "", "raft-heartbeats", "shared-raft-beat"));
-    ClusterVersion ends = beside(start("n3", ""), start("n4", "", "raft-heartbeats"));
+  void aNodeWaitsForTheProgramBeforeAndAddressesNoEarlierOne() {
+    ActorSystem<?> node = start("n1", "");
+    ActorSystem<?> older = older("n2", RISEN_TO_6);
+    ClusterVersion waits = beside(node, older);
 
-    Await.until(() -> ends.whyEnded().isPresent() && waits.isKnown());
-
-    assertThat(ends.whyEnded().orElseThrow()).contains("Stop all nodes", "to 0.5 first");
+    Await.until(waits::isKnown);
     assertThat(waits.whyEnded()).isEmpty();
     assertThat(waits.whyBehind()).contains("other runs an older Troupe");
+    assertThat(heardAt(older, node)).containsExactly("fenced", "plain");
+    assertThat(heardAt(start("n3", "", "raft-heartbeats"), node)).containsExactly("plain");
+  }
+
+  @Test
+  void aNodeEndsBesideAClusterThatHasNotRisenAndSendsItNothing() {
+    ActorSystem<?> node = start("n1", "");
+    ActorSystem<?> held = older("n2", new Standing(5, 5, 5, 5, false, 0));
+    assertThat(heardAt(held, node)).containsExactly("plain");
+
+    for (ClusterVersion ends :
+        List.of(beside(node, held), beside(start("n3", ""), start("n4", "", "raft-heartbeats")))) {
+      Await.until(() -> ends.whyEnded().isPresent());
+      assertThat(ends.whyEnded().orElseThrow()).contains("other runs an older", "Stop all nodes");
+    }
+    assertThat(heardByOlder).isNotEmpty().allMatch(it -> it.floor() < 6);
   }
 }

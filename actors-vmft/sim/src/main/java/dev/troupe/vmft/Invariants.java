@@ -18,7 +18,6 @@ import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.VmWorld.Sent;
-import dev.troupe.vmft.machine.Machine;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -111,7 +110,7 @@ final class Invariants {
     } else if (message instanceof Heartbeat beat) {
       beat.reports().forEach(this::onReport);
     } else if (message instanceof Log log) {
-      onLog(log, sent.to());
+      onLog(log);
     } else if (message instanceof Ack ack) {
       onAck(ack);
     } else if (message instanceof Segment segment) {
@@ -179,7 +178,7 @@ final class Invariants {
     }
   }
 
-  private void onLog(Log log, String backup) {
+  private void onLog(Log log) {
     Epoch epoch = epoch(log.epoch());
     long end = log.from();
     for (byte[] bytes : log.entries()) {
@@ -187,10 +186,7 @@ final class Invariants {
       if (end > epoch.logSeen
           && end > log.protectedFrom()
           && Entry.decode(bytes) instanceof Executed step) {
-        world.require(
-            step.revision() == (world.older.contains(backup) ? 0 : Machine.REVISION),
-            "a step has the newest revision that its backup knows",
-            backup);
+
         for (Reading reading : step.readings()) {
           if (reading.kind() == Reading.Kind.RANDOM) {
             int drawn = ByteBuffer.wrap(reading.bytes()).order(ByteOrder.LITTLE_ENDIAN).getInt();

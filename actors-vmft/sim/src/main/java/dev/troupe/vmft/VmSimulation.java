@@ -20,8 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * Whole runs of one guest on three nodes, each decided by a seed. Even seeds have the usual faults
  * and an operator. Odd ones have bad links, and faults that are aimed at the copies. In multiples
- * of 3 the log's buffer is small, and in multiples of 8 silent gateways are soon given up. In
- * multiples of 5 one node has an older machine.
+ * of 3 the log's buffer is small, and in multiples of 8 silent gateways are soon given up.
  *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
@@ -60,9 +59,6 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
     try (VmWorld world = new VmWorld(seed, replay, settings)) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
-      if (seed % 5 == 0) {
-        world.older.add("n2");
-      }
       world.runGuest();
       Load load = new Load(world);
       Cases cases = new Cases(world);

@@ -11,7 +11,6 @@ import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.testkit.sim.SimWorld;
 import dev.troupe.vmft.GuestStatus.Endpoint;
-import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Loader;
 import dev.troupe.vmft.machine.Machine;
@@ -74,9 +73,6 @@ final class VmWorld extends SimWorld {
   /** The nodes that refuse to compile the program. */
   final Set<String> tooSmall = new HashSet<>();
 
-  /** The nodes whose backups say that they know only the first revision of the machine. */
-  final Set<String> older = new HashSet<>();
-
   private final Map<String, NodeGuests> guests = new HashMap<>();
   private final Map<String, ActorRef<Gateway.Input>> gateways = new HashMap<>();
 
@@ -105,7 +101,7 @@ final class VmWorld extends SimWorld {
             VmSettings.of(system.settings().config()),
             new WatchedNetwork(
                 new FilteredNetwork(network, leftToCarry -> false),
-                (to, message) -> carry(network, to, asSentBy(name, (VmMessage) message))),
+                (to, message) -> carry(network, to, (VmMessage) message)),
             network,
             (delay, ring) ->
                 system.scheduler().scheduleOnce(delay, ring, system.executionContext())::cancel,
@@ -169,12 +165,6 @@ final class VmWorld extends SimWorld {
 
   private String life(String node) {
     return node + " " + sim.node(node).lives();
-  }
-
-  private VmMessage asSentBy(String node, VmMessage message) {
-    return message instanceof Ack ack && older.contains(node)
-        ? new Ack(ack.epoch(), ack.stage(), ack.received(), ack.replayed(), ack.isHeartbeat(), 0)
-        : message;
   }
 
   private void carry(SimulatedNetwork network, Address to, VmMessage message) {

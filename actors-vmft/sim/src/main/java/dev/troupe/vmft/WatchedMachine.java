@@ -38,11 +38,6 @@ final class WatchedMachine implements Machine {
   }
 
   @Override
-  public void behaveAs(int revision) {
-    machine.behaveAs(revision);
-  }
-
-  @Override
   public ListenerUse listenerUse() {
     return machine.listenerUse();
   }

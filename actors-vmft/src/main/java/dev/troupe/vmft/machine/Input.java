@@ -1,9 +1,6 @@
 package dev.troupe.vmft.machine;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** What happens on a client's connection. No two connections of a machine have the same number. */
-@InternalApi
 public sealed interface Input {
   /** The connection's number. */
   long connection();

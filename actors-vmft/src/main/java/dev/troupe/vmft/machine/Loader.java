@@ -1,9 +1,6 @@
 package dev.troupe.vmft.machine;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** Turns a program's file into code that runs. Safe for all threads. */
-@InternalApi
 public interface Loader {
   /**
    * Reads the file without compiling it.

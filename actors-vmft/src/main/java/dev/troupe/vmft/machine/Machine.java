@@ -3,27 +3,21 @@ package dev.troupe.vmft.machine;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A deterministic machine (§2.1): equal states, inputs and answers of {@link Nondeterminism} give
  * equal outputs and states. Its state is its pages and its registers. One thread at a time may call
  * it, except for {@link #halt}.
  */
-@InternalApi
 public interface Machine {
   /** The size of a page. */
   int PAGE_BYTES = 64 << 10;
 
   /**
-   * The newest behaviour of the system calls. Copies of two releases must execute a step alike, so
-   * each change needs a new number. Since 1, connections end as on Linux. Since 2, the listener can
-   * be closed.
+   * The behaviour of the system calls, which each step and each acknowledgement names. Both copies
+   * must execute a step alike, so a change needs a new number, and waits for the cluster version.
    */
   int REVISION = 2;
-
-  /** Sets the revision of the following runs. At first it is the newest. */
-  void behaveAs(int revision);
 
   /**
    * Takes the inputs, and runs until the guest would block, has ended or has had its share of

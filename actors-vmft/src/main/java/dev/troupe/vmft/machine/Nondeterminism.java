@@ -1,12 +1,9 @@
 package dev.troupe.vmft.machine;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * The results that are not deterministic (§2.1). The primary logs them with the machine's {@link
  * Machine#position}, and the backup reads them from the log.
  */
-@InternalApi
 public interface Nondeterminism {
   /** Nanoseconds since 1970; never less than before, also after a takeover. */
   long clock();

@@ -1,9 +1,6 @@
 package dev.troupe.vmft.machine;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** What a guest does to the world. Its arrays belong to the receiver. */
-@InternalApi
 public sealed interface Output {
   /** The next bytes for a client; at most 64 KiB, so that they fit into a message. */
   @SuppressWarnings("ArrayRecordComponent")

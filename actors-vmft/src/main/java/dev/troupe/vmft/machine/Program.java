@@ -1,10 +1,8 @@
 package dev.troupe.vmft.machine;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A compiled program. Safe for all threads. */
-@InternalApi
 public interface Program {
   /**
    * A machine that has run nothing yet. Its state may be overwritten by that of another.

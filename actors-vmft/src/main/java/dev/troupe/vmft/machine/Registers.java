@@ -3,10 +3,8 @@ package dev.troupe.vmft.machine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Arrays in the state outside a machine's memory. */
-@InternalApi
 public final class Registers {
   private Registers() {}
 

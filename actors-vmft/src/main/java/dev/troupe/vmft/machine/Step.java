@@ -1,10 +1,8 @@
 package dev.troupe.vmft.machine;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What one {@link Machine#run} has put out, and why it has returned. */
-@InternalApi
 public record Step(List<Output> outputs, Outcome outcome) {
   /** Why a run has returned. */
   public sealed interface Outcome {}

@@ -6,7 +6,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.apache.pekko.annotation.InternalApi;
 import run.endive.runtime.ConstantEvaluators;
 import run.endive.runtime.Instance;
 import run.endive.runtime.Memory;
@@ -20,7 +19,6 @@ import run.endive.wasm.types.DataSegment;
  * and has room behind its end for a saved stack. What is public, the compiled code uses.
  */
 @SuppressWarnings("removal") // the interface still demands its methods for threads
-@InternalApi
 public final class GuestMemory implements Memory {
   /** The room behind the end. */
   static final int SPARE_BYTES = 256 << 10;

@@ -6,7 +6,6 @@ import static dev.troupe.vmft.wasm.Errno.NOTCONN;
 import static dev.troupe.vmft.wasm.Errno.SUCCESS;
 
 import dev.troupe.vmft.machine.Input;
-import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Step;
 import java.io.DataInputStream;
@@ -58,12 +57,6 @@ final class Sockets {
   /** The bytes that the present read or write had moved when it blocked. */
   private int progress;
 
-  /** False in steps of {@link Machine#REVISION} 0. */
-  private boolean isLikeLinux = true;
-
-  /** False before revision 2, whose copies ignore the flag of a closed listener. */
-  private boolean listenerCloses = true;
-
   private boolean wasListenerAsked;
 
   Sockets(GuestMemory memory) {
@@ -72,11 +65,6 @@ final class Sockets {
       descriptors.add(new Socket(0));
       descriptors.get(fd).finished = fd < LISTENER;
     }
-  }
-
-  void behaveAs(int revision) {
-    isLikeLinux = revision > 0;
-    listenerCloses = revision > 1;
   }
 
   /**
@@ -92,14 +80,14 @@ final class Sockets {
       connect(input.connection(), turn);
     } else if (socket == null) {
       return; // the guest has closed it
-    } else if (input instanceof Input.Received received && (isLikeLinux || !socket.finished)) {
+    } else if (input instanceof Input.Received received) {
       socket.append(received.bytes());
     } else if (input instanceof Input.Taken taken) {
       socket.untaken -= taken.bytes();
     } else if (input instanceof Input.Finished) {
       socket.finished = true;
     } else if (input instanceof Input.Broken) {
-      socket.shutDown |= isLikeLinux;
+      socket.shutDown = true;
     } else if (input instanceof Input.Reset) {
       reset(socket);
     }
@@ -107,8 +95,7 @@ final class Sockets {
 
   private void connect(long connection, Turn turn) {
     if (!isOpen(LISTENER)
-        || (isLikeLinux
-            && backlog.size() >= MOST_RESET_WAITING
+        || (backlog.size() >= MOST_RESET_WAITING
             && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING)) {
       turn.outputs.add(new Output.Reset(connection));
     } else {
@@ -120,10 +107,6 @@ final class Sockets {
   private void reset(Socket socket) {
     socket.reset = true;
     connections.remove(socket.connection);
-    if (!isLikeLinux) {
-      socket.consume(socket.unread());
-      backlog.remove(socket);
-    }
   }
 
   int unread(long connection) {
@@ -138,7 +121,7 @@ final class Sockets {
 
   boolean isOpen(int fd) {
     if (fd == LISTENER) {
-      return !(listenerCloses && descriptors.get(fd).shutDown);
+      return !descriptors.get(fd).shutDown;
     }
     return fd >= 0 && fd < descriptors.size() && descriptors.get(fd) != null;
   }
@@ -154,7 +137,7 @@ final class Sockets {
     }
     Socket socket = descriptors.get(fd);
     if (socket.reset) {
-      return toRead && isLikeLinux ? socket.unread() : 0;
+      return toRead ? socket.unread() : 0;
     }
     if (fd == LISTENER) {
       wasListenerAsked = true;
@@ -192,7 +175,7 @@ final class Sockets {
       return refusal(fd);
     }
     Socket socket = descriptors.get(fd);
-    if (socket.reset && (!isLikeLinux || (socket.unread() == 0 && !socket.finished))) {
+    if (socket.reset && socket.unread() == 0 && !socket.finished) {
       return failed(Errno.CONNRESET, resultAt);
     }
     if (flags == (PEEK | WAIT_FOR_ALL) && mustPeekLater(socket, wanted)) {
@@ -211,7 +194,7 @@ final class Sockets {
   }
 
   private boolean mustPeekLater(Socket socket, int wanted) {
-    return isLikeLinux && !socket.nonBlocking && socket.mayReceive() && socket.unread() < wanted;
+    return !socket.nonBlocking && socket.mayReceive() && socket.unread() < wanted;
   }
 
   int send(int fd, int vectors, int count, int resultAt, Turn turn) {
@@ -303,7 +286,7 @@ final class Sockets {
     if (how < SHUT_READING || how > (SHUT_READING | SHUT_WRITING)) {
       return INVAL;
     }
-    if (socket.reset && isLikeLinux) {
+    if (socket.reset) {
       return NOTCONN;
     }
     socket.finished |= (how & SHUT_READING) != 0;
@@ -321,8 +304,8 @@ final class Sockets {
     }
     if (fd > LISTENER) {
       Socket socket = descriptors.set(fd, null);
-      end(socket, isLikeLinux && socket.unread() > 0, turn);
-    } else if (fd == LISTENER && listenerCloses) {
+      end(socket, socket.unread() > 0, turn);
+    } else if (fd == LISTENER) {
       descriptors.get(fd).shutDown = true;
       backlog.forEach(waiting -> end(waiting, true, turn));
       backlog.clear();
@@ -332,10 +315,8 @@ final class Sockets {
 
   /** At an exit. A gateway resets the connections whose end it has not been sent. */
   void closeAll(Turn turn) {
-    if (isLikeLinux) {
-      for (int fd = LISTENER + 1; fd < descriptors.size(); fd++) {
-        close(fd, turn);
-      }
+    for (int fd = LISTENER + 1; fd < descriptors.size(); fd++) {
+      close(fd, turn);
     }
   }
 

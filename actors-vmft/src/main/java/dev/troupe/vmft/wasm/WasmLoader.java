@@ -7,12 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import run.endive.runtime.Instance;
 import run.endive.wasm.WasmModule;
 
 /** Checks and compiles WebAssembly modules. Its machines share one part of the heap. */
-@InternalApi
 public final class WasmLoader implements Loader {
   /** Files with more bytes than this take turns, so that they do not refuse each other. */
   private static final int LARGE = 1 << 20;

@@ -105,11 +105,6 @@ final class WasmMachine implements Machine {
   }
 
   @Override
-  public void behaveAs(int revision) {
-    sockets.behaveAs(revision);
-  }
-
-  @Override
   public ListenerUse listenerUse() {
     if (sockets.hasListened()) {
       return ListenerUse.USED;

@@ -28,7 +28,6 @@ final class Driven {
   Machine machine;
   long now = 1_000_000_000_000L;
   long randomBytes;
-  int revision = Machine.REVISION;
 
   private final Program program;
   private final Random random = new Random(1);
@@ -61,8 +60,6 @@ final class Driven {
 
   Step.Outcome run(Input... inputs) {
     Machine backup = copy(machine, program);
-    machine.behaveAs(revision);
-    backup.behaveAs(revision);
     Deque<Result> log = new ArrayDeque<>();
     Step step = machine.run(List.of(inputs), recording(log));
     Step replayed = backup.run(List.of(inputs), replaying(backup, log));

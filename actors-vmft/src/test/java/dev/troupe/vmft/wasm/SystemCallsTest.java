@@ -186,33 +186,6 @@ class SystemCallsTest {
   }
 
   @Test
-  void besideAnOlderCopyTheListenerStaysOpen() {
-    guest = new Driven(script("", "fd_close 3", ACCEPT));
-    guest.revision = 1;
-    guest.run(CLIENT);
-    assertErrnos(0, 0);
-    assertEquals(List.of(), guest.take());
-  }
-
-  @Test
-  void besideAnOlderCopyAResetClientIsNeverAccepted() {
-    guest =
-        new Driven(
-            script(
-                words(0, 200, 9),
-                ACCEPT,
-                "fd_read 4 0 1 104",
-                "fd_write 4 0 1 104",
-                "fd_close 4",
-                "fd_close 4"));
-    guest.revision = 0;
-    guest.run(new Input.Connected(6), text(6, "lost"), new Input.Reset(6), CLIENT);
-    guest.run(new Input.Reset(7));
-    assertErrnos(0, Errno.CONNRESET, Errno.PIPE, 0, Errno.BADF);
-    assertEquals(List.of(), guest.take());
-  }
-
-  @Test
   void aTimeoutCountsFromTheFirstCallHoweverOftenTheGuestIsWoken() {
     guest = new Driven(script(words(0, 42, 0, 0, 0, 1, 0, 5000), "poll_oneoff 0 100 1 200"));
     Step.Outcome due = new Step.Waiting(guest.now + 5000);

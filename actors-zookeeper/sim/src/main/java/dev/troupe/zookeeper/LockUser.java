@@ -61,6 +61,9 @@ final class LockUser implements SimClient.Listener {
   }
 
   private void onQueue(Response response) {
+    if (!wanted) { // it has given up, and is closing its session
+      return;
+    }
     List<String> queue =
         response instanceof Response.Names names
             ? names.names().stream().map(name -> LOCK + "/" + name).sorted().toList()

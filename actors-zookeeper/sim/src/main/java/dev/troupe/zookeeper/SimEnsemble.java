@@ -58,7 +58,14 @@ final class SimEnsemble {
     ZooKeeperSettings settings = settings(context.getSystem().settings().config());
     return ZooKeeperServer.create(
         new ServerSetup(
-            member, settings, group, feed, clock(node), node.random(), () -> world.pieceBytes));
+            member,
+            settings,
+            group,
+            feed,
+            clock(node),
+            node.random(),
+            world.pieceBytes,
+            () -> false));
   }
 
   private ZooKeeperSettings settings(Config config) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs, each decided by a seed: the real servers and state machines over real Raft, and
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
  * <p>Each member must have the model's tree at each zxid, an independent search must find three
  * znodes linearizable, and the lock has one holder at a time, with rising tokens.
  */
+@InternalApi
 public final class ZooKeeperSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(12);

@@ -94,7 +94,8 @@ class RoundTripsTest {
                   feed,
                   new Clock(node),
                   node.random(),
-                  () -> Integer.MAX_VALUE));
+                  Integer.MAX_VALUE,
+                  () -> false));
         });
   }
 

@@ -44,6 +44,11 @@ class ZooKeeperSimulationTest {
   }
 
   @Test
+  void aWaiterThatClosesItsSessionTakesNoLateListingForAGrant() {
+    assertThat(SIMULATION.run(885518448).answered()).isPositive();
+  }
+
+  @Test
   void entriesThatALeaderCouldNotCommitDoNotHideAnOutage() {
     assertThat(SIMULATION.run(163).answered()).isPositive();
   }

@@ -41,13 +41,7 @@ public final class ZooKeeperAdmin implements FourLetterWords {
   private final Supplier<Map<String, ? extends Number>> measured;
   private volatile int port = -1;
 
-  public ZooKeeperAdmin(ActorSystem<?> system, ZooKeeperMember member) {
-    this(system, member, Map::of);
-  }
-
   /**
-   * With more to show.
-   *
    * @param measured further values for {@code mntr}, by their keys without {@code zk_}
    */
   public ZooKeeperAdmin(

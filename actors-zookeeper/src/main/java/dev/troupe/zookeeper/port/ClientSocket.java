@@ -61,7 +61,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     this.inbound =
         new Inbound(
             shared.requests(),
-            shared.maxRequestBytes(),
+            shared.settings().maxRequestBytes(),
             new SaslExchange(shared.settings(), users),
             users);
     this.outbound =

@@ -6,7 +6,6 @@ import dev.troupe.zookeeper.Request;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.IntSupplier;
 
 /** Cuts one connection's bytes into requests, as long as the port has room for them. */
 final class Inbound {
@@ -31,7 +30,7 @@ final class Inbound {
   private static final int MAX_SKIPPED = 128 << 20;
 
   private final Budget budget;
-  private final IntSupplier maxBytes;
+  private final int maxBytes;
   private final SaslExchange sasl;
   private final UserCheck users;
   private final ArrayDeque<Integer> unanswered = new ArrayDeque<>();
@@ -40,7 +39,7 @@ final class Inbound {
   private int toSkip;
   private int skippedXid;
 
-  Inbound(Budget budget, IntSupplier maxBytes, SaslExchange sasl, UserCheck users) {
+  Inbound(Budget budget, int maxBytes, SaslExchange sasl, UserCheck users) {
     this.budget = budget;
     this.maxBytes = maxBytes;
     this.sasl = sasl;
@@ -60,7 +59,7 @@ final class Inbound {
       if (length < RequestReader.HEADER_BYTES || length > MAX_SKIPPED) {
         return Stop.GARBAGE;
       }
-      int kept = length > maxBytes.getAsInt() ? RequestReader.HEADER_BYTES : length;
+      int kept = length > maxBytes ? RequestReader.HEADER_BYTES : length;
       if (!frameCounted && !count(kept + OVERHEAD)) {
         return Stop.NO_ROOM;
       }

@@ -16,7 +16,6 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.function.IntSupplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -24,7 +23,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 record PortState(
     ActorRef<ZooKeeperServer.Command> server,
     ZooKeeperSettings settings,
-    IntSupplier maxRequestBytes,
     FourLetterWords words,
     Budget requests,
     Budget replies,

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,7 @@ public final class ZooKeeperPort implements AutoCloseable {
    * @throws IllegalArgumentException for a host beyond loopback, unless the settings require
    *     authentication or name the allowed networks
    */
+  @InternalApi
   public static ZooKeeperPort bind(
       ZooKeeperMember member,
       String host,
@@ -79,7 +81,6 @@ public final class ZooKeeperPort implements AutoCloseable {
         new PortState(
             member.server(),
             settings,
-            member::maxRequestBytes,
             words,
             new Budget(room),
             new Budget(room),

@@ -94,6 +94,11 @@ abstract class Recipe {
     context.watchWith(owner, new OwnerStopped());
   }
 
+  /** Ends the actor, as the one that it {@linkplain #serve serves} has stopped. */
+  Behavior<Object> ownerStopped() {
+    return Behaviors.stopped();
+  }
+
   /** A state that waits for messages alone. */
   final BehaviorBuilder<Object> resting() {
     Object own = new Object();
@@ -103,7 +108,7 @@ abstract class Recipe {
             .onMessage(
                 Answer.class,
                 answer -> answer.step().equals(own) ? answer.next().get() : Behaviors.same())
-            .onMessage(OwnerStopped.class, gone -> Behaviors.stopped())
+            .onMessage(OwnerStopped.class, gone -> ownerStopped())
             .onSignal(PostStop.class, signal -> end())
             .onSignal(PreRestart.class, signal -> end()));
   }

@@ -165,6 +165,12 @@ final class Ticket extends Recipe {
     return cause instanceof ZooKeeperFailure.Expired ? entering() : end(Failure.of(cause));
   }
 
+  /** Ends as a failure, so that an election that learns of the stop later does not stand again. */
+  @Override
+  Behavior<Object> ownerStopped() {
+    return end(new Failure(Failure.Reason.STOPPED, path + ": the owner has stopped"));
+  }
+
   private Behavior<Object> end(Tenure event) {
     last = event;
     return Behaviors.stopped();

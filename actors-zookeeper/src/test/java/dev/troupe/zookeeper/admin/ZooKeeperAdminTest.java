@@ -54,7 +54,7 @@ class ZooKeeperAdminTest {
   }
 
   private static void open(ActorSystem<?> system, ZooKeeperMember member) throws IOException {
-    ZooKeeperAdmin admin = new ZooKeeperAdmin(system, member);
+    ZooKeeperAdmin admin = new ZooKeeperAdmin(system, member, Map::of);
     ZooKeeperPort port = admin.bind("127.0.0.1", 0, connection -> {});
     admins.add(admin);
     ports.add(port);

@@ -213,6 +213,29 @@ class RecipesTest extends RecipeStage {
     asker.expectMessage(new LeaderElection.Vacant());
   }
 
+  /** The election is held up, so it hears of its ticket's end before it hears of the stop. */
+  @Test
+  void aLeaderThatHasStoppedDoesNotStandAgain() {
+    get(client.ensure("/gone", CreateMode.PERSISTENT));
+    TestProbe<Tenure> candidate = probe();
+    Runnable stop =
+        () -> {
+          candidate.stop();
+          awaitChildren("/gone", 0);
+        };
+    var election =
+        actors.spawn(before(1, stop, LeaderElection.create(client, "/gone", "a", candidate.ref())));
+    granted(candidate);
+
+    election.tell(new LeaderElection.Resign());
+    probe().expectTerminated(election, LIMIT);
+
+    get(client.sync());
+    assertThat(get(client.exists("/gone")).orElseThrow().getCversion())
+        .as("one create and one delete")
+        .isEqualTo(2);
+  }
+
   @Test
   void aBarrierHoldsAtBothEndsRoundAfterRound() {
     TestProbe<DoubleBarrier.Reply> worker = probe();

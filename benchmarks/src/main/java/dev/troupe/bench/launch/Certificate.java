@@ -13,14 +13,12 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The one certificate that all processes of a turn show and trust. It is its own authority.
  *
  * @param folder has its files
  */
-@InternalApi
 public record Certificate(Path folder) {
 
   /** The first choice of Pekko's remoting. All systems get it, so that they do the same work. */

@@ -1,14 +1,12 @@
 package dev.troupe.bench.result;
 
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How the processes of a measured system reach each other.
  *
  * @param tls whether they encrypt it
  */
-@InternalApi
 public record Transport(Carrier carrier, boolean tls) {
 
   /** What carries the messages. */

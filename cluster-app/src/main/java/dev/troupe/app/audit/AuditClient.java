@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A command's calls to the routes below {@code /audit}. */
-@InternalApi
 public final class AuditClient {
   public static final String READ = "/audit/read";
   public static final String REPORT = "/audit/report";
@@ -44,7 +42,7 @@ public final class AuditClient {
       nodes = new StatusClient().ask(cluster.get().places());
     }
     return nodes.stream()
-        .filter(it -> it.status().filter(status -> status.has(AuditLog.NAME)).isPresent())
+        .filter(NodeView::reachable)
         .max(Comparator.comparing(NodeView::votes).thenComparing(NodeView::ready))
         .map(it -> new ServiceClient(it.place(), AuditLog.NAME));
   }
@@ -56,12 +54,9 @@ public final class AuditClient {
         node()
             .orElseThrow(
                 () ->
-                    nodes.stream().anyMatch(NodeView::reachable)
-                        ? new CommandFailure(
-                            ExitCode.DEGRADED, "no node here has an audit log; upgrade the nodes")
-                        : new CommandFailure(
-                            ExitCode.NOBODY,
-                            "no node answers; a stopped node's lines are in audit/ in its folder"));
+                    new CommandFailure(
+                        ExitCode.NOBODY,
+                        "no node answers; a stopped node's lines are in audit/ in its folder"));
     String path = READ + "?since=" + since + "&until=" + until;
     return texts(node.call(path, new byte[0], part -> lines.accept(texts(part))));
   }

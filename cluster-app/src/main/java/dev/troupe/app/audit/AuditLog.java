@@ -21,10 +21,8 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A node's audit log, with the actor that reads it for other nodes. */
-@InternalApi
 public final class AuditLog implements Extension {
   /** The name of the folder, of the routes, and of a field in the status of nodes that have it. */
   public static final String NAME = "audit";
@@ -99,7 +97,7 @@ public final class AuditLog implements Extension {
 
   private Page page(Read read) {
     AuditWriter writer = writers.get(read.kind());
-    if (writer == null) { // a kind of a later release
+    if (writer == null) { // a kind that this node does not know
       return new Page("", 0, 0, false, "");
     }
     return page(writer.files(), writer.flush(), read);

@@ -19,10 +19,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A merge of the nodes' audit logs by time. It holds one page of each series of files. */
-@InternalApi
 public final class AuditReader {
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
 

@@ -1,9 +1,6 @@
 package dev.troupe.app.audit;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The bounds of each kind of the audit log's files. */
-@InternalApi
 public record AuditSettings(int files, long fileBytes) {
 
   /** The longest line fits. */

@@ -15,10 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The meters of a node's part of the volume, and of its client ports. */
-@InternalApi
 public final class AuroraMeters {
 
   private final MultiGauge writer;

@@ -2,9 +2,8 @@ package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.HugeMethods;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.spec.ServiceSpec;
@@ -18,14 +17,13 @@ import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.aurora.volume.VolumeSettings;
 import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
-@InternalApi
 @ServiceSpec(
     role = AuroraNode.ROLE,
     onDemand = "SQL",
@@ -44,7 +42,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.services.DatabaseBackup",
             file = "aurora.db.gz",
             things = "pages"))
-public final class AuroraService implements DeclaredService {
+public final class AuroraService implements NodeService {
 
   @Override
   public void check(Config config) {

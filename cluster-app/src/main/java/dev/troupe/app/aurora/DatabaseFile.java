@@ -10,10 +10,8 @@ import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A user's SQLite file with its write-ahead log, on the way to an import. */
-@InternalApi
 public final class DatabaseFile {
   /** Any write changes one of these. */
   private record Mark(long bytes, long modifiedNanos) {

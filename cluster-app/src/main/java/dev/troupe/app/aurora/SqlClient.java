@@ -18,10 +18,8 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A command's side of the routes below {@code /sql}. */
-@InternalApi
 public final class SqlClient {
   /** How each SQLite file begins. */
   public static final String MAGIC = "SQLite format 3\0";

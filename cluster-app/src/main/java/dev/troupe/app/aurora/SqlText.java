@@ -9,10 +9,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The answers of {@link SqlClient}, for people. */
-@InternalApi
 public final class SqlText {
   private final PrintWriter out;
   private final Screen screen;

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Copies one state of the store into a file, page by page, while clients go on writing. */
 public final class Backup {
@@ -45,12 +44,10 @@ public final class Backup {
   }
 
   /** Sees the new backup before it replaces the file, and throws to keep the former one. */
-  @InternalApi
   public interface Approval {
     void check(Header header) throws IOException;
   }
 
-  @InternalApi
   public Header to(Path file, Approval approval) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     Path draft = Files.createTempFile(folder, ".troupe-backup-", ".part");

@@ -27,14 +27,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An open folder of backups, which has their {@link Generations}. Its file {@code troupe-backup} is
  * its lock, and has the name of its snapshots, so that a backup finds the one that a killed one has
  * left.
  */
-@InternalApi
 public final class BackupFolder implements Closeable {
   public static final String SNAPSHOT_PREFIX = "troupe-backup-";
 

@@ -1,10 +1,8 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.backup.BackupFolder.Service;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Hears what a command has done, service by service. */
-@InternalApi
 public interface BackupListener {
   void done(Service service, int generation, Report report);
 

@@ -15,10 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Lists, verifies and deletes the generations of a folder. It needs no cluster. */
-@InternalApi
 public record Catalog(BackupFolder folder) {
 
   /** Adds an object for each generation, and returns the same as a table. */

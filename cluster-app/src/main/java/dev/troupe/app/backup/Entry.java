@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One line of a backup's list of files. What a file system does not have is 0 or null.
@@ -12,13 +11,12 @@ import org.apache.pekko.annotation.InternalApi;
  * @param modified as {@link java.time.Instant} prints it; so is {@code accessed}
  * @param permission -1 if none was set
  * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id
- *     and an object's metadata, because release 0.3 refuses a list with further fields
+ *     and an object's metadata
  * @param pieces the names of the pieces that hold its bytes, in their order
  * @param device the number of a device
  * @param xattrs the extended attributes, if it has any
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@InternalApi
 public record Entry(
     String path,
     Kind kind,
@@ -62,7 +60,7 @@ public record Entry(
     return path.substring(0, path.lastIndexOf('/')) + "/.troupe-" + Pieces.name(path) + ".part";
   }
 
-  /** Of a file in GFS; 0 in a list of release 0.3. */
+  /** Of a file in GFS; 0 if the list has no ids. */
   long fileId() {
     return target == null ? 0 : Long.parseLong(target.split(" ", 2)[0]);
   }

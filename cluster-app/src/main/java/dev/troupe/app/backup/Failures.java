@@ -2,10 +2,8 @@ package dev.troupe.app.backup;
 
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Words for the failure of one service. */
-@InternalApi
 public final class Failures {
   private Failures() {}
 

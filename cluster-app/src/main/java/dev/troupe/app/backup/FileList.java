@@ -88,7 +88,7 @@ record FileList(Path file) {
         new BufferedReader(new InputStreamReader(GzipFile.open(file), UTF_8))) {
       Header header = Json.MAPPER.readValue(String.valueOf(lines.readLine()), Header.class);
       if (header == null || header.format() != FORMAT) {
-        throw new IOException("it is not of format " + FORMAT + ", which this release reads");
+        throw new IOException("it is not of format " + FORMAT);
       }
       List<Entry> batch = new ArrayList<>();
       for (String line; (line = lines.readLine()) != null; ) {

@@ -5,13 +5,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a backup needs of GFS or Frangipani. Several threads call it, for different files. Its
  * constructor takes the cluster and the screen.
  */
-@InternalApi
 public interface FileService extends AutoCloseable {
 
   /** A file, folder or link of a snapshot. */

@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One run of {@code restore} from a folder. It checks everything before it writes anything. */
-@InternalApi
 public final class FolderRestore {
   private final BackupFolder folder;
   private final Selection selection;

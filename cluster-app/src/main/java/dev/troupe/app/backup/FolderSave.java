@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
+import dev.troupe.app.migration.FlatBackup;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
@@ -19,10 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One run of {@code backup} into a folder: adds a generation, and then deletes the old ones. */
-@InternalApi
 public final class FolderSave {
   public static final int USUAL_KEEP = 7;
 
@@ -155,7 +154,7 @@ public final class FolderSave {
   private void save(Service service, Path draft) throws IOException {
     try {
       if (service.hasPieces()) {
-        generations.keepOutOlderRelease(service);
+        FlatBackup.lockOut(service.fileIn(generations.top()));
       }
       Report report = folder.part(service, draft, Selection.ALL).save(cluster.known());
       saved.put(service, report);

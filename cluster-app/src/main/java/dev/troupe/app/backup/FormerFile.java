@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A backup in one file that a new one is about to replace. It names no cluster, but it cannot be of
@@ -25,7 +24,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param count of its keys or znodes; 0 if the file is missing or no sound backup
  */
-@InternalApi
 public record FormerFile(Path file, long count, String things) {
 
   public static FormerFile ofStore(Path file) {

@@ -3,6 +3,7 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.migration.FlatBackup;
 import dev.troupe.app.ops.Disk;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The folders {@code generations/N} of a backup. One appears and disappears by a rename. The newest
- * file of each service also has a name at the top, where release 0.3 and scripts read it.
+ * file of each service also has a name at the top, where scripts read it.
  */
 record Generations(Path top) {
   private static final String NUMBER = "[1-9][0-9]{0,8}";
@@ -28,7 +29,7 @@ record Generations(Path top) {
     return top.resolve("generations");
   }
 
-  /** The oldest first. A folder of release 0.3 is itself the only one. */
+  /** The oldest first. A {@link FlatBackup} is itself the only one. */
   List<Generation> all() throws IOException {
     List<Generation> all =
         named(NUMBER).stream()
@@ -38,7 +39,7 @@ record Generations(Path top) {
                         Integer.parseInt(it.getFileName().toString()), it, Manifest.read(it)))
             .sorted(Comparator.comparingInt(Generation::number))
             .toList();
-    Generation flat = new Generation(1, top, Optional.empty());
+    Generation flat = new Generation(FlatBackup.GENERATION, top, Optional.empty());
     return all.isEmpty() && !flat.services().isEmpty() ? List.of(flat) : all;
   }
 
@@ -102,12 +103,10 @@ record Generations(Path top) {
     }
   }
 
-  /** Makes a generation of a folder of release 0.3. */
+  /** Makes a generation of a {@link FlatBackup}. */
   void adopt(Generation flat, Manifest manifest) throws IOException {
-    Path draft = begin(flat.number());
-    for (Service service : flat.services()) {
-      link(service.fileIn(top), service.fileIn(draft));
-    }
+    List<Path> files = flat.services().stream().map(it -> it.fileIn(top)).toList();
+    FlatBackup.adopt(top, files, begin(flat.number()), Generations::link);
     commit(flat.number(), manifest);
   }
 
@@ -136,21 +135,6 @@ record Generations(Path top) {
     }
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
     GzipFile.sync(draft.getParent());
-  }
-
-  /**
-   * A backup by release 0.3 would delete all pieces that its own list does not name. It fails
-   * before that if a folder has the name of that list's draft.
-   */
-  void keepOutOlderRelease(Service service) throws IOException {
-    Path draft = Path.of(service.fileIn(top) + DRAFT);
-    Path note = draft.resolve("README");
-    if (!Files.exists(note)) {
-      Disk.deleteTree(draft);
-      Disk.replace(
-          note,
-          "This folder stops a Troupe that knows no generations from deleting their pieces.\n");
-    }
   }
 
   Pieces pieces(Service service) {

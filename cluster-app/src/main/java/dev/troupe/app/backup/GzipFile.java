@@ -14,10 +14,8 @@ import java.time.Instant;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A file of a backup. Gzip gives it a checksum and a length, and any machine a way to read it. */
-@InternalApi
 public final class GzipFile {
   private static final int BUFFER = 64 << 10;
 

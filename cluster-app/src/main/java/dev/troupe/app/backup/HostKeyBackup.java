@@ -48,10 +48,10 @@ record HostKeyBackup(Path file) {
     List<NodeView> nodes =
         new StatusClient()
             .ask(cluster.places()).stream()
-                .filter(it -> it.services().path(FrangipaniService.NAME).has(HostKeyRoutes.OFFERED))
+                .filter(it -> it.services().has(FrangipaniService.NAME))
                 .toList();
     if (nodes.isEmpty()) {
-      outcome.leftOut(NAME, "the command reaches no upgraded node with the role frangipani");
+      outcome.leftOut(NAME, "the command reaches no node with the role frangipani");
     }
     return nodes;
   }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The running cluster, as its nodes describe it. It is known by its voters' folders: disks are
@@ -29,7 +28,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param roles of the nodes that answer
  * @param silent the names of the other nodes
  */
-@InternalApi
 public record LiveCluster(
     KnownCluster known, Set<VoterFolder> voters, Set<String> roles, List<String> silent) {
 
@@ -62,9 +60,7 @@ public record LiveCluster(
               + known.data()
               + " answers; start the nodes, or name another cluster with --data or --config");
     }
-    if (voters.isEmpty()) { // nodes that are not upgraded yet
-      known.places().forEach(place -> VoterFolder.read(place.data()).ifPresent(voters::add));
-    }
+
     return new LiveCluster(known, voters, roles, silent);
   }
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * The file {@code generation.json}.
  *
  * @param cluster the number of the first generation of this cluster
- * @param voters the ids of its voters' folders; none in a backup of release 0.3
+ * @param voters the ids of its voters' folders; none if the cluster is unknown
  * @param keep how many generations the folder keeps
  * @param failed why a service is missing
  */

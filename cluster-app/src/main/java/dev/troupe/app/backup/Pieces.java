@@ -12,13 +12,11 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The bytes of a backup's files. A piece is named after what its file system says of it, such as a
  * chunk's handle, so a later backup knows without reading it that it has it.
  */
-@InternalApi
 public record Pieces(Path folder) {
 
   /** Bytes that never change under their name. */

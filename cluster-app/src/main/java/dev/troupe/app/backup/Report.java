@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import java.time.Instant;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a run has found of one file system, or of another service, whose items or pages count as
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param copied bytes that this run has written
  * @param lacking files that the backup could not read
  */
-@InternalApi
 public record Report(Instant taken, long files, long bytes, long copied, long lacking) {
   public Report(Instant taken, long files, long bytes, long copied) {
     this(taken, files, bytes, copied, 0);

@@ -14,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes the keys of a backup into an empty store, by ordinary commands: so any cluster takes them.
@@ -71,7 +70,6 @@ public final class Restore {
   /**
    * @throws CommandFailure if the store has a key, or too little room
    */
-  @InternalApi
   public void requireFit(StoreClient store) {
     requireEmpty(store);
     requireRoom(store);
@@ -84,7 +82,6 @@ public final class Restore {
   /**
    * The keys of all databases. DBSIZE goes first, because it waits for a leader and INFO does not.
    */
-  @InternalApi
   public static long keysIn(StoreClient store) {
     long keys = (Long) store.read("DBSIZE");
     String databases = new String((byte[]) store.read("INFO", "keyspace"), UTF_8);
@@ -113,7 +110,7 @@ public final class Restore {
   private void requireRoom(StoreClient store) {
     String info = new String((byte[]) store.read("INFO", "memory"), UTF_8);
     long ofNode = figure(MAX_BYTES, info).orElse(Long.MAX_VALUE);
-    long ofAll = figure(CAPACITY, info).orElse(ofNode); // earlier releases do not tell it
+    long ofAll = figure(CAPACITY, info).orElse(ofNode);
     if (ofAll < neededBytes) {
       throw new CommandFailure(
           ExitCode.FAILED,

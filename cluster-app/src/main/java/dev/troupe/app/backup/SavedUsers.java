@@ -36,7 +36,7 @@ record SavedUsers(
 
   /** One generation's users. */
   private record Copy(Generation generation, Instant taken, UserState state) {
-    /** Release 0.4 has recorded nothing, but two of its backups show the difference. */
+    /** Where the record has gaps, the difference of two backups shows what was withdrawn. */
     Copy after(Copy earlier) {
       if (state.withdrawals().complete()) {
         return this;

@@ -3,10 +3,8 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The file, folder or znode that a restore takes with all below it, and the path that it gets. */
-@InternalApi
 public record Selection(String path, String to) {
   public static final Selection ALL = new Selection("/", "/");
 

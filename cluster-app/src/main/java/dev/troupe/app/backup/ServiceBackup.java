@@ -3,13 +3,11 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.KnownCluster;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One service's part of a {@link Generation}, for one run of saving, checking or restoring. Its
  * constructor takes its file, the {@link Selection} and the {@link Clients}.
  */
-@InternalApi
 public interface ServiceBackup {
   Report save(KnownCluster cluster) throws IOException;
 

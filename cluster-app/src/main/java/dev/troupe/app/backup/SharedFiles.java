@@ -22,7 +22,7 @@ final class SharedFiles {
   /** About so many entries are in memory at once. More take more passes over the list. */
   private static final int PER_PASS = 50_000;
 
-  /** Lists of release 0.3 have no ids. There the file that was changed last comes first. */
+  /** In a list without ids, the file that was changed last comes first. */
   private static final Comparator<Entry> ORIGINAL_FIRST =
       Comparator.comparingLong(Entry::fileId)
           .thenComparing(entry -> Instant.parse(entry.modified()), Comparator.reverseOrder())

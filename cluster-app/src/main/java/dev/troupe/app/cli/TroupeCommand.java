@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,7 +64,6 @@ public final class TroupeCommand extends RootCommand implements Runnable {
    * The command line with only the command that these arguments name, or with all if they name
    * none. Reading all commands' annotations would be the larger part of a quick command's time.
    */
-  @InternalApi
   public static CommandLine commandLineFor(String... args) {
     Optional<Class<?>> command = below(TroupeCommand.class, args, 0);
     if (command.isEmpty()) {
@@ -91,7 +89,6 @@ public final class TroupeCommand extends RootCommand implements Runnable {
   }
 
   /** Where the command's second word stands, behind the options that say which cluster is meant. */
-  @InternalApi
   public static int secondWord(String... args) {
     int at = 1;
     while (at < args.length && CLUSTER_OPTIONS.contains(args[at].split("=", 2)[0])) {

@@ -177,7 +177,7 @@ final class UsersCommand {
   }
 
   private List<User> users() throws IOException {
-    return UsersClient.parse(new UsersClient(options.require()).export());
+    return new UsersClient(options.require()).list();
   }
 
   private void note(String text) {

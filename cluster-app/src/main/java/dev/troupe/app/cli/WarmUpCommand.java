@@ -15,7 +15,7 @@ import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.mapreduce.JobStartWarmUp;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodeProcess;
-import dev.troupe.app.node.NodeServices;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
@@ -80,7 +80,7 @@ final class WarmUpCommand implements Callable<Integer> {
         data.resolve(NodeConfigWriter.COMMON_FILE),
         "troupe.node.roles = [store, gfs, frangipani, zookeeper]\ntroupe.gfs.replication = 1\n");
     CompletableFuture<ActorSystem<?>> system = new CompletableFuture<>();
-    NodeServices.Factory services =
+    PlayedServices.Factory services =
         (started, settings) -> {
           system.complete(started);
           return AllServices.start(started, settings);

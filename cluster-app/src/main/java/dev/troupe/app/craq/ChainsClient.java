@@ -7,10 +7,8 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.client.ServiceClient;
 import java.time.Duration;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Asks the chains' manager, through a node of this machine that has the role {@code craq}. */
-@InternalApi
 public final class ChainsClient {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 

@@ -4,10 +4,8 @@ import dev.troupe.app.metrics.Meters;
 import dev.troupe.craq.CraqCounters;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The meters of a node's chains and of its memcached port. */
-@InternalApi
 public final class CraqMeters {
   private CraqMeters() {}
 

@@ -2,13 +2,13 @@ package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
@@ -16,10 +16,8 @@ import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
-@InternalApi
 @ServiceSpec(
     role = CraqNode.ROLE,
     onDemand = "memcached",
@@ -35,7 +33,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.services.ItemBackup",
             file = "craq.gz",
             things = "items"))
-public final class CraqService implements DeclaredService {
+public final class CraqService implements NodeService {
 
   /** A node without the role may still have to run the manager, or to ask it. */
   @Override

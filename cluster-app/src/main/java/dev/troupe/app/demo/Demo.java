@@ -67,17 +67,6 @@ public final class Demo {
     return new Demo(cluster, text, copies, rounds, seed, screen);
   }
 
-  /** The count in the replicated store alone. */
-  public static Demo of(
-      LocalCluster cluster,
-      List<Path> files,
-      int increments,
-      long seed,
-      PrintWriter out,
-      boolean terminal) {
-    return of(cluster, files, 0, increments, seed, out, terminal);
-  }
-
   /** Runs it; {@link ExitCode#OK} if every count is exact. */
   public int run() {
     long began = System.nanoTime();

@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A guest counts on one connection, while its primary's node is killed twice.
@@ -25,7 +24,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param cluster of three nodes with the role {@code vm}, which are not up yet; the caller stops
  *     them
  */
-@InternalApi
 public record GuestDemo(LocalCluster cluster, Screen screen) {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(100);

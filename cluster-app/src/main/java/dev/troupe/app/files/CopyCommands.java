@@ -7,6 +7,7 @@ import dev.troupe.app.Parallel;
 import dev.troupe.app.files.RemoteFiles.Item;
 import dev.troupe.app.files.RemoteFiles.Plan;
 import dev.troupe.app.gfs.Progress;
+import dev.troupe.gfs.master.metadata.DeltaLogRules;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,13 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands of {@code gfs} and {@code fs} that carry bytes. */
-@InternalApi
 public final class CopyCommands {
   private static final String WHOLE =
       "A file gets its name when it is whole, so a failed copy leaves the old one.";
@@ -55,7 +55,15 @@ public final class CopyCommands {
       Plan<?> plan = plan(files, sources, target);
       List<Item> items = items(plan);
       boolean compare = options.resume || (goesOn && hasFolderAlready(files, items));
-      run(plan, items, compare ? whole(items, earlier) : Collections.nCopies(items.size(), false));
+      // GFS replaces no entry of a Delta log, so -f passes over those that are the same.
+      Predicate<Item> compared =
+          item -> compare || (put && options.force && DeltaLogRules.isEntry(item.to()));
+      run(
+          plan,
+          items,
+          items.stream().anyMatch(compared)
+              ? whole(items, earlier, compared)
+              : Collections.nCopies(items.size(), false));
     }
 
     /**
@@ -71,7 +79,7 @@ public final class CopyCommands {
       Plan<?> plan = earlier.files().put(List.of(source), target, options);
       options.targetIsCopy = false;
       List<Item> items = items(plan);
-      List<Boolean> whole = whole(items, earlier);
+      List<Boolean> whole = whole(items, earlier, item -> true);
       boolean begun = earlier.hasBegun(items, whole);
       if (begun) {
         run(plan, items, whole);
@@ -100,9 +108,12 @@ public final class CopyCommands {
       return items;
     }
 
-    private List<Boolean> whole(List<Item> items, Resumption earlier) throws IOException {
-      try (Progress compared = new Progress(err(), items.stream().mapToLong(Item::bytes).sum())) {
-        return parallel(items).map(items, Item::bytes, item -> earlier.isWhole(item, compared));
+    private List<Boolean> whole(List<Item> items, Resumption earlier, Predicate<Item> which)
+        throws IOException {
+      try (Progress compared =
+          new Progress(err(), items.stream().filter(which).mapToLong(Item::bytes).sum())) {
+        return parallel(items)
+            .map(items, Item::bytes, item -> which.test(item) && earlier.isWhole(item, compared));
       }
     }
 

@@ -1,10 +1,8 @@
 package dev.troupe.app.files;
 
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Option;
 
 /** The options of {@code put} and {@code get}. */
-@InternalApi
 public final class CopyOptions {
   static final int MOST_PARALLEL = 16;
 

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,7 +24,6 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
 /** Each command below {@code gfs} and {@code fs} connects, works, disconnects and prints. */
-@InternalApi
 public abstract class FileCommand extends BaseCommand {
   /** {@code gfs} or {@code fs}. */
   public abstract static class Group extends CommandGroup {

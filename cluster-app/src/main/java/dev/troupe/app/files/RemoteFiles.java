@@ -10,13 +10,11 @@ import java.nio.file.LinkOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the file commands need of GFS or Frangipani. An entry describes a file as {@code --json}
  * prints it, with at least {@code path}, {@code kind}, {@code length} and {@code modified}.
  */
-@InternalApi
 public interface RemoteFiles extends AutoCloseable {
   interface Visitor {
     void visit(ObjectNode entry) throws IOException;

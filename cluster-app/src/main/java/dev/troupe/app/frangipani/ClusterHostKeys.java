@@ -8,10 +8,10 @@ import dev.troupe.app.frangipani.HostKeyKeeper.Restore;
 import dev.troupe.app.frangipani.HostKeyKeeper.Restored;
 import dev.troupe.app.frangipani.HostKeyKeeper.Told;
 import dev.troupe.app.gfs.GfsService;
-import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.lock.LockSettings;
 import dev.troupe.frangipani.sftp.HostKeyFolder;
@@ -158,7 +158,7 @@ final class ClusterHostKeys implements SharedHostKeys {
       }
     }
     throw new IOException(
-        "the masters' node, which keeps the cluster's SFTP host keys, does not answer: it is down or not yet upgraded");
+        "the masters' node, which keeps the cluster's SFTP host keys, does not answer");
   }
 
   List<String> actors() {

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Copies between this machine and Frangipani, in either direction. A file gets its name when it is
@@ -129,7 +128,6 @@ public final class Copy {
   /**
    * Returns the sockets in the folders. As with tar, they are left out: a program makes its own.
    */
-  @InternalApi
   public List<Path> sockets() {
     return List.copyOf(sockets);
   }
@@ -140,7 +138,6 @@ public final class Copy {
   }
 
   /** Adds steps that another copy has planned, and writes the drafts of each batch in parallel. */
-  @InternalApi
   public void run(List<Step> more, Parallel parallel, Progress progress) throws IOException {
     for (Step step : more) {
       add(step);

@@ -19,17 +19,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Describes a workstation's files as {@code fs --json} prints them. */
-@InternalApi
 public record Entries(FrangipaniClient client) {
 
   /** A listing asks for so many files at once, as each costs a lock and a read. */
   private static final int AHEAD = 256;
 
   /** Takes the entries of a listing. */
-  @InternalApi
   public interface Visitor {
     void visit(ObjectNode entry) throws IOException;
   }

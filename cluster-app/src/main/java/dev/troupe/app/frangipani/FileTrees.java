@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Looks at files of this machine or of Frangipani. Unlike {@link Files#exists}, it takes no failure
@@ -94,7 +93,6 @@ public final class FileTrees {
   }
 
   /** Whether it may stand for more than itself. */
-  @InternalApi
   public static boolean isPattern(String path) {
     return SPECIAL.matcher(path).find();
   }

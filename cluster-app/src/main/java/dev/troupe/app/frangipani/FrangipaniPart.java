@@ -2,12 +2,12 @@ package dev.troupe.app.frangipani;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.metrics.Meters;
-import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
+import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.frangipani.petal.PetalStatus;
@@ -84,8 +84,8 @@ final class FrangipaniPart implements NodeService.Running {
         frangipani
             .mastersNode()
             .map(node.cluster().nodes()::get)
-            .filter(ClusterDirectory.Node::reachable)
-            .map(ClusterDirectory.Node::name);
+            .filter(Directory.Node::reachable)
+            .map(Directory.Node::name);
     ServiceStatus status =
         PetalReport.of(petal, Duration.ofNanos(System.nanoTime() - stateSinceNanos), manager);
     status

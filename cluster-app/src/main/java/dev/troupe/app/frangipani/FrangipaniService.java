@@ -4,15 +4,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.gfs.GfsService;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.Masters;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.frangipani.cluster.ServerRoster;
@@ -42,7 +42,7 @@ import java.util.function.Consumer;
             by = "dev.troupe.app.backup.services.FrangipaniBackup",
             file = "frangipani",
             things = "files"))
-public final class FrangipaniService implements DeclaredService {
+public final class FrangipaniService implements NodeService {
   /** Its role. */
   public static final String NAME = FrangipaniNode.ROLE;
 

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The workstation of one command. It unmounts at Ctrl-C too, so nobody waits for its lease to end.
@@ -50,7 +49,6 @@ public final class FsConnection implements AutoCloseable {
   }
 
   /** For a mounted folder, with further keys of {@code troupe.frangipani.workstation}. */
-  @InternalApi
   public static FsConnection ofMount(
       KnownCluster cluster,
       Optional<String> snapshot,

@@ -13,13 +13,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The routes by which a backup reads the private SFTP host keys and a restore brings them back.
  * They demand an administrator, or the secret in the node's folder.
  */
-@InternalApi
 public final class HostKeyRoutes implements AutoCloseable {
   public static final String NAME = "sftp-keys";
   public static final String SAVE = "/" + NAME + "/save";

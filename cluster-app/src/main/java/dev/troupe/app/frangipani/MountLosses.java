@@ -23,14 +23,12 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The losses of this account's mounts in one folder, each as a local JSON file. Commands read them
  * there while the mount is frozen, and after its death or a reboot. They are not kept in the home
  * folder, which may be the mount itself.
  */
-@InternalApi
 public final class MountLosses implements MountPoint.Losses {
   /** Takes the records while the disk is full. */
   private static final Path MEMORY = Path.of("/dev/shm");

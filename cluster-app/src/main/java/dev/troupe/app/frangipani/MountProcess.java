@@ -22,10 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The process of {@code fs mount}: its start in the background, and its end at a signal. */
-@InternalApi
 public final class MountProcess {
   /** Names the log of a process that {@link #detach} has started. */
   private static final String LOG = "troupe.mount.log";

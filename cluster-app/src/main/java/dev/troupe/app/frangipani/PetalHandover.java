@@ -2,9 +2,9 @@ package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.cluster.voters.Handover;
 import java.util.List;
 import java.util.Locale;
 

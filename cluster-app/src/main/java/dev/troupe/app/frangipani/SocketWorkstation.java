@@ -11,14 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /**
  * A command's end of an {@link FsSocket}. A result is empty if the node has failed or declined, and
  * so are all later ones.
  */
-@InternalApi
 public final class SocketWorkstation implements AutoCloseable {
   private final SocketClient socket;
 

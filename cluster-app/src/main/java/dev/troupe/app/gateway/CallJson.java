@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.troupe.mapreduce.JobStatus;
 import java.util.List;
 
 /** Turns the records in calls into JSON, and back. */
@@ -23,7 +24,15 @@ final class CallJson {
           .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .addMixIn(JobStatus.class, OptionalInputs.class)
           .build();
+
+  /** A node of the last release sends a status without inputs. */
+  private interface OptionalInputs {
+    @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.FAIL)
+    @SuppressWarnings("UnusedMethod") // Jackson reads its annotation.
+    List<String> inputs();
+  }
 
   private CallJson() {}
 

@@ -17,14 +17,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Serves one service's calls at {@code /ROLE/NAME}. Each call checks its user's rights itself. */
-@InternalApi
 public final class Gateway implements AutoCloseable {
 
   /** Three commands at full speed, and the reserve. Further ones wait, or go to another node. */

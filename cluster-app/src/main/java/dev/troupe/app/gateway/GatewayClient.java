@@ -29,14 +29,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 import org.apache.pekko.util.ByteString;
 
 /** Makes a command's calls at the {@link Gateway} of any living node. Safe for all threads. */
-@InternalApi
 public final class GatewayClient {
 
   private static final int AT_ONCE = 8;
@@ -169,7 +167,7 @@ public final class GatewayClient {
         if (lacking == among.size()) {
           throw new CommandFailure(
               ExitCode.FAILED,
-              "no voter serves " + role + " to logins; upgrade them, or give them that role",
+              "no voter serves " + role + " to logins; give them that role",
               e.getCause());
         } else if (status == 403) {
           throw new CommandFailure(

@@ -4,10 +4,8 @@ import dev.troupe.gfs.Gfs;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Deletes files that a pattern has matched together, so they share round trips and syncs. */
-@InternalApi
 public record DeletionBatch(GfsConnection connection, GfsGlob glob, boolean forGood) {
 
   /** Fewer are not worth a data connection. */

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.Graph;
@@ -61,7 +60,6 @@ public final class Download {
   }
 
   /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
-  @InternalApi
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy) {
     Path to = Path.of(target);

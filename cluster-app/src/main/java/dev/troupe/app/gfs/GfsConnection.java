@@ -28,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /** The file system of a cluster on this machine, for one command. */
@@ -77,7 +76,6 @@ public final class GfsConnection implements AutoCloseable {
   /**
    * The same, but borrows the client of a node on this machine as long as it can. Calls may block.
    */
-  @InternalApi
   public static GfsConnection throughNode(KnownCluster cluster) {
     if (!DataPortAccess.mayUseDataPort(cluster)) {
       return throughGateway(cluster);
@@ -94,13 +92,11 @@ public final class GfsConnection implements AutoCloseable {
   }
 
   /** Has the nodes make all calls, with the rights of the command's user. */
-  @InternalApi
   public static GfsConnection throughGateway(KnownCluster cluster) {
     return new GfsConnection(new RemoteGfs(cluster));
   }
 
   /** Begins to load what {@link #throughNode} needs. */
-  @InternalApi
   public static void prepare() {
     SocketClient.prepare(() -> Call.proxy(Gfs.class, call -> null));
   }
@@ -126,13 +122,11 @@ public final class GfsConnection implements AutoCloseable {
   }
 
   /** With a login, a relative path begins at the user's {@link Home}. Otherwise GFS refuses it. */
-  @InternalApi
   public String resolve(String path) {
     return Home.isRelative(path) ? home().map(it -> it.resolve(path)).orElse(path) : path;
   }
 
   /** The folder that a command without a path shows. */
-  @InternalApi
   public String defaultFolder() {
     return home().map(Home::orRoot).orElse("/");
   }
@@ -145,7 +139,6 @@ public final class GfsConnection implements AutoCloseable {
   }
 
   /** Fails with a {@link GfsException} if the command's login may not write the path. */
-  @InternalApi
   public void requireWritable(String path) {
     if (gfs instanceof RemoteGfs remote) {
       remote.requireWritable(path);

@@ -150,9 +150,10 @@ final class GfsGateway implements AutoCloseable {
           FolderMerge merge = in.get(1, FolderMerge.class);
           return GfsAudit.merging(audit, in.origin(), merge, gfs.merge(merge));
         });
-    onChange(
+    // It may have to unpack the file, which no shared name can; a repeat does no harm.
+    gateway.on(
         "set-replication",
-        (gfs, in) -> gfs.setReplication(in.text(1), in.count(2, Integer.MAX_VALUE)));
+        in -> files(in).setReplication(in.text(1), in.count(2, Integer.MAX_VALUE)));
     gateway.onRequest("put", this::put);
   }
 

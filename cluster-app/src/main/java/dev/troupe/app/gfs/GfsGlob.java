@@ -15,13 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Finds what a pattern stands for, as shells do. */
 public final class GfsGlob {
-
-  /** More paths would only make each of a job's messages large. */
-  private static final int MOST_JOB_INPUTS = 1_000;
 
   private final Gfs gfs;
   private final Map<String, Long> matchedIds = new ConcurrentHashMap<>();
@@ -42,33 +38,14 @@ public final class GfsGlob {
         || GfsConnection.await(new GfsTree(gfs).stat(text)).isPresent()) {
       return List.of(text);
     }
-    List<String> found = matches(FileWalk.asShell(new GfsTree(gfs)), text);
+    List<String> found = matches(text);
     if (found.isEmpty()) {
       throw new GfsException(Refusal.NOT_FOUND, text, "nothing matches");
     }
     return found;
   }
 
-  /**
-   * The inputs to submit for a path or pattern. The cluster resolves patterns itself, but release
-   * 0.2 does not, so they are expanded here wherever that means the same.
-   */
-  @InternalApi
-  public List<String> forJob(String text) {
-    boolean mayOverlap = text.contains("{") || text.contains("**");
-    if (!PathPattern.isPattern(text) || mayOverlap || stat(text).isPresent()) {
-      return List.of(text);
-    }
-    FileWalk walk = FileWalk.forJob(new GfsTree(gfs));
-    List<String> found = matches(walk, text);
-    if (found.isEmpty() && walk.hidden() == 0) {
-      throw new GfsException(Refusal.NOT_FOUND, text, "nothing matches");
-    }
-    return walk.hidden() > 0 || found.size() > MOST_JOB_INPUTS ? List.of(text) : found;
-  }
-
   /** The file at a path; or the one that a pattern has found there, if a job has replaced it. */
-  @InternalApi
   public FileStatus asMatched(String path) {
     long id = matchedIds.getOrDefault(path, 0L);
     return id == 0
@@ -80,7 +57,8 @@ public final class GfsGlob {
     return matchedIds.containsKey(path) && !matchedFolders.contains(path);
   }
 
-  private List<String> matches(FileWalk walk, String pattern) {
+  private List<String> matches(String pattern) {
+    FileWalk walk = FileWalk.asShell(new GfsTree(gfs));
     try {
       List<FileTree.Entry> found = GfsConnection.await(walk.matches(pattern));
       found.forEach(entry -> matchedIds.put(entry.path(), entry.fileId()));

@@ -1,8 +1,8 @@
 package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.voters.Handover;
 import java.util.Optional;
 
 /** Tells from the nodes' statuses whether a new chunkserver has its replicas. */

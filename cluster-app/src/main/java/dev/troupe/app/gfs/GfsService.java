@@ -2,17 +2,17 @@ package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
-import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.membership.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.Gfs;
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
             by = "dev.troupe.app.backup.services.GfsBackup",
             file = "gfs",
             things = "files"))
-public final class GfsService implements DeclaredService {
+public final class GfsService implements NodeService {
 
   /** Its role. */
   public static final String NAME = GfsNode.ROLE;
@@ -64,9 +64,7 @@ public final class GfsService implements DeclaredService {
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
     return Stream.of(
-            List.of(GfsNode.OBJECTS, GfsNode.PACKS),
-            GfsNode.filesRoles(GfsSettings.of(config)),
-            WebHdfsPort.announcements(config, node))
+            GfsNode.filesRoles(GfsSettings.of(config)), WebHdfsPort.announcements(config, node))
         .flatMap(List::stream)
         .toList();
   }
@@ -80,8 +78,8 @@ public final class GfsService implements DeclaredService {
   @Override
   public long heapBytes(Config config, NodeSettings node) {
     boolean master =
-        Masters.arePinned(config, node.data())
-            ? node.home(NAME, config, Masters.SETTINGS.get(NAME)).equals(node.name())
+        Pinning.isOn(config, node.data())
+            ? node.home(NAME, config, Pinning.SETTINGS.get(NAME)).equals(node.name())
             : node.votes();
     return heapBytes(config) + (master ? GfsSettings.of(config).master().heapBytes() : 0);
   }
@@ -107,7 +105,7 @@ public final class GfsService implements DeclaredService {
         ? CompletableFuture.completedFuture(
             Handover.refused(
                 "the masters are pinned to " + leaving + ", and no file opens without them"))
-        : DeclaredService.super.retire(here, leaving, cluster);
+        : NodeService.super.retire(here, leaving, cluster);
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import dev.troupe.net.users.Right;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The folder at which a user's relative paths begin: {@code /home/NAME} if she was given the right
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param whyNone the reason for that
  * @param readsRoot whether she may list {@code /}
  */
-@InternalApi
 public record Home(String folder, String whyNone, boolean readsRoot) {
 
   /** Takes her rights to GFS. */

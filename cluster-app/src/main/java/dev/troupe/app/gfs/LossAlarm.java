@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Whether chunks are lost, as each node knows it from the master's node. That node says nothing
- * while all is well, since nodes of an older version log each message that they cannot read.
+ * while all is well.
  */
 final class LossAlarm {
   /** How long an alarm lasts that nobody repeats: longer than the masters take to move. */

@@ -3,7 +3,6 @@ package dev.troupe.app.gfs;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the master's node tells all nodes; public for the serializer.
@@ -11,7 +10,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param files the first few paths of the files with these chunks
  */
 @Growing
-@InternalApi
 public record LostChunks(int chunks, List<String> files) implements KryoMessage {
   static final LostChunks NONE = new LostChunks(0, List.of());
 }

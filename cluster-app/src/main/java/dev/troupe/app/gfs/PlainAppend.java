@@ -7,12 +7,10 @@ import dev.troupe.gfs.WriteOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Appends files of this machine to a plain file of GFS, all at once. */
-@InternalApi
 public record PlainAppend(GfsConnection connection, String path) {
 
   /** Makes the file, empty, unless another writer was first. */

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Shows the copied bytes and the rate on standard error. A terminal gets a bar. A log gets a line
@@ -46,7 +45,6 @@ public final class Progress implements AutoCloseable {
   }
 
   /** Whether this file descriptor is a terminal. */
-  @InternalApi
   public static boolean isTerminal(int descriptor) {
     try {
       Path target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor));
@@ -57,7 +55,6 @@ public final class Progress implements AutoCloseable {
   }
 
   /** Prints a line that stays above the bar. */
-  @InternalApi
   public void note(String text) {
     screen.line(text);
   }
@@ -77,7 +74,6 @@ public final class Progress implements AutoCloseable {
   /**
    * One of so many files is through. The bytes alone would not move while small ones are copied.
    */
-  @InternalApi
   public void addFile(int of) {
     files = of;
     filesDone.incrementAndGet();

@@ -6,12 +6,10 @@ import dev.troupe.gfs.Quota;
 import dev.troupe.journal.budget.Sizes;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** The limits of a quota as commands read and print them. */
-@InternalApi
 public final class QuotaText {
   private static final String NONE = "none";
 

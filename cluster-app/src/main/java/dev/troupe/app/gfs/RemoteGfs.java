@@ -1,10 +1,8 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.CommandFailure;
 import dev.troupe.app.gateway.GatewayClient;
 import dev.troupe.app.gateway.GatewayClient.Reply;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkServerUsage;
@@ -20,7 +18,6 @@ import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.merge.FolderMerge;
-import java.net.HttpURLConnection;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,26 +53,13 @@ final class RemoteGfs implements Gfs {
     records = new RecordBatches(client);
   }
 
-  /** A node of release 0.5 knows no homes, and lists the root for everybody who may. */
   Home home() {
-    try {
-      return GfsConnection.await(client.call("home")).as(Home.class);
-    } catch (CommandFailure e) {
-      if (e.getCause() instanceof ServiceClient.Refused refused
-          && refused.status == HttpURLConnection.HTTP_NOT_FOUND) {
-        return new Home("", "no voter knows home folders yet", true);
-      }
-      throw e;
-    }
+    return GfsConnection.await(client.call("home")).as(Home.class);
   }
 
   /** Fails with a {@link GfsException} if the user lacks the right. */
   void requireWritable(String path) {
-    try {
-      GfsConnection.await(client.call("may-write", path));
-    } catch (CommandFailure unanswered) {
-      // Nodes of release 0.5 lack this call. The commit checks the right in any case.
-    }
+    GfsConnection.await(client.call("may-write", path));
   }
 
   /** The ticket lets another node repeat it. */

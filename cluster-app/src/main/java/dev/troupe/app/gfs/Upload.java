@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.StreamConverters;
@@ -62,7 +61,6 @@ public final class Upload {
   }
 
   /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
-  @InternalApi
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy)
       throws IOException {

@@ -16,13 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs the steps of an {@link Upload} in batches. The small files of a batch are written together,
  * and then published together, so they share their messages and syncs.
  */
-@InternalApi
 public record UploadBatches(GfsConnection connection, WriteOptions options, Progress progress) {
 
   private static final int MOST_STEPS = 32;

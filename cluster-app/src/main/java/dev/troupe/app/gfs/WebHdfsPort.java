@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.app.metrics.Meters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Once;
@@ -98,7 +98,7 @@ final class WebHdfsPort {
       return Optional.empty();
     }
     var http = settings.http().with(settings.access().showing(certificate(config, settings)));
-    return Optional.ofNullable(node.ports().get(NodePort.WEBHDFS))
+    return Optional.ofNullable(node.ports().get(DeclaredPort.named("webhdfs")))
         .map(port -> http.url(node.self().host(), port));
   }
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
-import org.apache.pekko.annotation.InternalApi;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -72,7 +71,6 @@ public final class StoreClient implements AutoCloseable {
   }
 
   /** The same, with a password for each node. */
-  @InternalApi
   public StoreClient(
       List<Endpoint> nodes,
       Optional<ClientTls> tls,

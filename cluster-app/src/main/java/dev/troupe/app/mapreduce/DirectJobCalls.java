@@ -7,6 +7,8 @@ import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainDriver;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.io.IOException;
@@ -45,6 +47,11 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
   @Override
   public CompletionStage<JobStatus> kill(String job) {
     return jobs.get().kill(job);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> forCommand(String chain, DriverCall call) {
+    return jobs.get().forDriver(chain, ChainDriver.COMMAND, call);
   }
 
   @Override

@@ -30,13 +30,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Starts and follows a job for a command: through the {@link JobSocket} of a node on this machine
  * as long as that answers, and otherwise over a {@link MapReduceConnection}.
  */
-@InternalApi
 public final class JobClient implements AutoCloseable {
 
   private static final SocketClient.Limits WHILE_A_JOB_RUNS =

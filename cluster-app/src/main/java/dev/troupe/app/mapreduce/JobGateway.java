@@ -8,6 +8,9 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainDriver;
+import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.task.TaskId;
@@ -37,6 +40,9 @@ final class JobGateway {
     gateway.on("submit", in -> audited.apply(in).submit(own(in), in.get(1, JobSpec.class)));
     gateway.on("status", in -> node.client().status(seen(in.user(), in.text(0))));
     gateway.on("kill", in -> audited.apply(in).kill(controlled(in.user(), in.text(0))));
+    gateway.on(
+        "command",
+        in -> node.client().forDriver(own(in), ChainDriver.COMMAND, in.get(1, DriverCall.class)));
     gateway.on("list", in -> list(node, in.user()));
     gateway.on(
         "logs",
@@ -58,14 +64,15 @@ final class JobGateway {
     return user.isAdmin() ? Optional.empty() : Optional.of(user.id());
   }
 
-  /** Only a chain's driver begins its steps. */
+  /** The registry takes a step only for a chain that its command drives. */
   private static String own(Request in) {
     String job = in.text(0);
+    String entry = ChainJob.chainOf(job).orElse(job);
     Optional<String> owner = owner(in.user());
     if (owner.isPresent()
         && (!JobOwner.of(job).equals(owner)
-            || !job.matches(".*-[0-9a-f]{16}")
-            || job.matches(".*-step-+\\d+"))) {
+            || !entry.matches(".*-[0-9a-f]{16}")
+            || entry.matches(".*-step-+\\d+"))) {
       throw new JobRefusedException(false, job + " is no id for a job of " + owner.get());
     }
     return job;

@@ -2,7 +2,6 @@ package dev.troupe.app.mapreduce;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a command wants to run.
@@ -11,7 +10,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param jars the one with that class, and then its libraries; none for what Troupe brings
  * @param paths the inputs, and last the output
  */
-@InternalApi
 public record JobRequest(String job, List<Path> jars, List<String> paths) {
 
   /** Paths and patterns. */

@@ -3,13 +3,13 @@ package dev.troupe.app.mapreduce;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.gfs.GfsGlob;
 import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.VersionMark;
+import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
-import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.cluster.CommandEntry;
 import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobPreparation;
 import dev.troupe.mapreduce.cluster.JobSubmission;
@@ -17,19 +17,18 @@ import dev.troupe.mapreduce.cluster.KeyedWork;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.TaskFailure;
-import dev.troupe.mapreduce.task.files.GivenInputs;
-import dev.troupe.mapreduce.task.files.PathPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Describes a job, brings its jars and side files into GFS, and has it run. */
 public final class JobStart {
@@ -84,7 +83,6 @@ public final class JobStart {
   }
 
   /** The same, and tells the job's id before the cluster hears of it. */
-  @InternalApi
   public JobStatus submit(
       JobRequest request,
       JobLoader loader,
@@ -110,11 +108,7 @@ public final class JobStart {
               ? submission.prepare(
                   chain.get().getClass(), request.inputs(), request.output(), work.parameters())
               : submission.prepare(
-                  loader.job(request.job()),
-                  request.inputs(),
-                  request.output(),
-                  work.parameters(),
-                  this::expanded);
+                  loader.job(request.job()), request.inputs(), request.output(), work.parameters());
       named.accept(job.id());
       return client.submit(job.id(), job.spec());
     } catch (CompletionException e) {
@@ -123,7 +117,6 @@ public final class JobStart {
   }
 
   /** The parameters of a command that waits for its run, and then calls {@link #confirm}. */
-  @InternalApi
   public Map<String, String> unconfirmed(
       JobRequest request, Map<String, Path> sideFiles, Map<String, String> parameters) {
     if (WriteMode.of(parameters) != WriteMode.APPEND) {
@@ -138,14 +131,12 @@ public final class JobStart {
   }
 
   /** The user has been told of the run's success, so the same command will append again. */
-  @InternalApi
   public void confirm(JobStatus done, Map<String, String> parameters) {
     GfsConnection.await(
         Unconfirmed.confirm(new JobClientFiles(client), done.outputFolder(), parameters));
   }
 
   /** GFS with the rights of the command's user. */
-  @InternalApi
   public JobFiles files() {
     return new JobClientFiles(client);
   }
@@ -154,21 +145,32 @@ public final class JobStart {
    * A new name for a folder in which the command may prepare a commit. It is swept if the command
    * dies.
    */
-  @InternalApi
   public String newFolder(String name) {
     return ChainJob.folder(JobPreparation.newId(client.owner(), name));
   }
 
-  /** The position of an input tells its mapper, so such a job keeps its patterns. */
-  private JobSpec expanded(JobSpec spec) {
-    if (spec.mapper().equals(MapperInputs.SEVERAL)
-        || spec.inputs().stream().noneMatch(PathPattern::isPattern)
-        || VersionMark.isNeeded(spec)) {
-      return spec;
+  /** Makes a change of a table that needs no job, and lists it among the jobs. */
+  public <T> T change(String name, String table, Supplier<T> change) throws InterruptedException {
+    AtomicReference<T> result = new AtomicReference<>();
+    TaskCount none = new TaskCount(0, 0, 0, 1);
+    CommandEntry.Work work =
+        entry -> {
+          entry.commit();
+          result.set(change.get());
+          return new JobStatus(
+              name, name, table, JobPhase.DONE, none, none, 0, 0, new TreeMap<>(), "", 0, 0);
+        };
+    try {
+      JobStatus end =
+          new CommandEntry(client.calls(), client.owner(), name, List.of(table), table)
+              .during(work);
+      if (result.get() == null) {
+        throw new CommandFailure(ExitCode.FAILED, end.job() + " has failed: " + end.error());
+      }
+      return result.get();
+    } catch (CompletionException e) {
+      throw unwrapped(e);
     }
-    GfsGlob glob = new GfsGlob(client.files().gfs());
-    return GivenInputs.expanded(
-        spec, spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
   }
 
   /** Runs a chain to its end, and tells how its last step has ended. */

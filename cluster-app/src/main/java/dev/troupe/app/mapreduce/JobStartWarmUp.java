@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.spi.ToolProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Loads the classes that commands and nodes need for a job, for the class archive. */
-@InternalApi
 public final class JobStartWarmUp {
 
   private static final String SOURCE =

@@ -2,12 +2,10 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.Screen;
-import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.chain.ChainJob;
 import java.io.PrintWriter;
@@ -18,7 +16,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
@@ -44,14 +41,6 @@ public final class JobWatch {
   private final long pauseMillis;
 
   /** Shows jobs of this cluster. */
-  public JobWatch(MapReduceClient jobs, PrintWriter err) {
-    this(
-        err,
-        job -> GfsConnection.await(jobs.status(job)),
-        job -> jobs.whenEnded(job).toCompletableFuture());
-  }
-
-  /** The same, through a command's client. */
   public JobWatch(JobClient jobs, PrintWriter err) {
     this(err, jobs::status, jobs::whenEnded);
   }
@@ -83,7 +72,6 @@ public final class JobWatch {
    * Waits a while for a chain's driver, which finds a wrong path or parameter before the first
    * step. Returns at once for a job, and for a chain that has to wait for a driver.
    */
-  @InternalApi
   public JobStatus untilFirstStep(JobStatus first) throws InterruptedException {
     JobStatus now = first;
     long began = System.nanoTime();

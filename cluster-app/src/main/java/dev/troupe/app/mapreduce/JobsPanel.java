@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.mapreduce.TimedAttempt;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.owner.JobOwner;
 import java.util.List;
@@ -18,22 +19,14 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The data of the page's tab Jobs. */
-@InternalApi
 public final class JobsPanel {
 
   private static final int MOST_JOBS = 200;
 
   private final MapReduceNode node;
-
-  /**
-   * One request a job at a time: a registry of an older release never answers it, and logs each.
-   */
-  private final Map<String, CompletableFuture<JobTimeline>> asked = new ConcurrentHashMap<>();
 
   private JobsPanel(MapReduceNode node) {
     this.node = node;
@@ -59,7 +52,7 @@ public final class JobsPanel {
         "job",
         ifShown(shown, query -> status(job(query))),
         "timeline",
-        ifShown(shown, query -> timeline(job(query)).thenApply(JobsPanel::json)),
+        ifShown(shown, query -> node.client().timeline(job(query)).thenApply(JobsPanel::json)),
         "logs",
         ifShown(shown, query -> LogsJson.read(node.logs(), query)));
   }
@@ -91,7 +84,8 @@ public final class JobsPanel {
     return job;
   }
 
-  private static ObjectNode json(List<JobStatus> jobs) {
+  private static ObjectNode json(List<JobStatus> listed) {
+    List<JobEntry> jobs = JobEntry.all(listed);
     ObjectNode json = Json.MAPPER.createObjectNode().put("total", jobs.size());
     ArrayNode shown = json.putArray("jobs");
     jobs.stream().limit(MOST_JOBS).forEach(job -> shown.add(JobJson.of(job)));
@@ -101,6 +95,11 @@ public final class JobsPanel {
   private CompletionStage<ObjectNode> status(String job) {
     return node.client()
         .status(job)
+        .thenCompose(
+            found ->
+                ChainJob.chainOf(job).isPresent()
+                    ? CompletableFuture.completedStage(new JobEntry(found, List.of()))
+                    : node.client().list().thenApply(all -> JobEntry.of(found, all)))
         .thenApply(JobsPanel::json)
         .exceptionallyCompose(
             failure ->
@@ -111,17 +110,14 @@ public final class JobsPanel {
   }
 
   /** Counters are texts, because a number of JavaScript has only 53 bits. */
-  private static ObjectNode json(JobStatus job) {
-    ObjectNode json = JobJson.of(job);
+  private static ObjectNode json(JobEntry entry) {
+    ObjectNode json = JobJson.of(entry);
     ArrayNode counters = json.putArray("counters");
-    job.counters().forEach((name, value) -> counters.addArray().add(name).add(value.toString()));
+    entry
+        .job()
+        .counters()
+        .forEach((name, value) -> counters.addArray().add(name).add(value.toString()));
     return json;
-  }
-
-  private CompletionStage<JobTimeline> timeline(String job) {
-    CompletableFuture<JobTimeline> answer =
-        asked.computeIfAbsent(job, id -> node.client().timeline(id).toCompletableFuture());
-    return answer.whenComplete((timeline, failure) -> asked.remove(job, answer));
   }
 
   private static ObjectNode json(JobTimeline answer) {

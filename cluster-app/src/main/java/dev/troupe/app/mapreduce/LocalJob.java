@@ -14,10 +14,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a command's job or chain in its own thread, on local files. */
-@InternalApi
 public final class LocalJob {
 
   private LocalJob() {}
@@ -39,14 +37,15 @@ public final class LocalJob {
     try {
       if (chain.isPresent()) {
         return LocalRunner.toEnd(
-            chain.get(), request.inputs(), request.output(), parameters, loader);
+                chain.get(), request.inputs(), request.output(), parameters, loader)
+            .withInputs(request.inputs());
       }
       // The jar's path only tells a message that a class is missing there.
       Optional<String> jar = request.jars().stream().findFirst().map(Path::toString);
       JobSpec spec =
           loader.describe(request.job(), request.inputs(), request.output(), parameters, jar);
-      LocalRunner.heapWarning(spec).ifPresent(loader::warnOnce);
-      return LocalRunner.toEnd(spec, loader.classLoader());
+
+      return LocalRunner.toEnd(spec, loader.classLoader()).withInputs(request.inputs());
     } catch (TaskFailure e) {
       throw JobStart.failed(e);
     } catch (OutOfMemoryError e) {

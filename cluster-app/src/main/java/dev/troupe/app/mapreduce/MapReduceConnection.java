@@ -5,7 +5,6 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
@@ -103,14 +102,8 @@ public final class MapReduceConnection implements AutoCloseable {
 
   private static List<Address> addresses(Stream<NodeView> nodes, String actor) {
     return nodes
-        .filter(node -> node.ports().containsKey(NodePort.DATA))
         .map(
-            node ->
-                new Address(
-                    node.place().name(),
-                    node.place().host(),
-                    node.ports().get(NodePort.DATA),
-                    actor))
+            node -> new Address(node.place().name(), node.place().host(), node.port("data"), actor))
         .toList();
   }
 

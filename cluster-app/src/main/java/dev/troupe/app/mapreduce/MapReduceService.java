@@ -2,8 +2,8 @@ package dev.troupe.app.mapreduce;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
-import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -33,7 +33,7 @@ import java.util.Optional;
     commands = {"dev.troupe.app.mapreduce.cli.MrCommand$All", "dev.troupe.app.table.TableCommand"},
     simulations = "dev.troupe.app.mapreduce.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
-public final class MapReduceService implements DeclaredService {
+public final class MapReduceService implements NodeService {
 
   /** Its role. */
   public static final String NAME = MapReduceNode.ROLE;

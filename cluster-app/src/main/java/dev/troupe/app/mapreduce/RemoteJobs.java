@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,11 @@ final class RemoteJobs implements RegistryCalls {
   @Override
   public CompletionStage<JobStatus> kill(String job) {
     return call("kill", job).thenApply(reply -> reply.as(JobStatus.class));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> forCommand(String chain, DriverCall call) {
+    return call("command", chain, call).thenApply(reply -> reply.as(JobStatus.class));
   }
 
   @Override

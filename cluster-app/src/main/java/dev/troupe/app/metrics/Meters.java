@@ -6,10 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Registers a service's meters, which read their numbers from one source. */
-@InternalApi
 public record Meters<T>(MeterRegistry registry, String prefix, Supplier<T> source) {
 
   public void gauge(String name, String meaning, ToDoubleFunction<T> read) {

@@ -15,7 +15,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * All that a node measures, as Prometheus reads it. One for each ActorSystem of a node, so counters
@@ -69,7 +68,6 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   /** Notes for the next {@link #text} whether each service is degraded. */
-  @InternalApi
   public synchronized void showDegraded(Map<String, Boolean> services) {
     show(degraded, services);
   }
@@ -80,11 +78,6 @@ public final class NodeMetrics implements AutoCloseable {
             .map(it -> MultiGauge.Row.of(Tags.of("service", it.getKey()), it.getValue() ? 1 : 0))
             .toList(),
         true);
-  }
-
-  /** The present values, without the readiness of services. */
-  public String text(List<RaftStatus> groups) {
-    return text(groups, Map.of());
   }
 
   /** Measures no more; harmless a second time. */

@@ -3,10 +3,8 @@ package dev.troupe.app.metrics;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.RemotingCounters;
 import io.micrometer.core.instrument.MeterRegistry;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What a node's systems have sent and got over Pekko's remoting, and what waits for it. */
-@InternalApi
 public final class RemotingMeters {
 
   private RemotingMeters() {}

@@ -16,7 +16,8 @@ public final class AllServices {
    *
    * @throws Exception if one of them cannot serve; the others are closed again
    */
-  public static NodeServices start(ActorSystem<?> system, NodeSettings settings) throws Exception {
+  public static PlayedServices start(ActorSystem<?> system, NodeSettings settings)
+      throws Exception {
     return PlayedServices.start(system, settings, ServiceCatalog.ALL);
   }
 }

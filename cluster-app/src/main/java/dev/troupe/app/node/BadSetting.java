@@ -1,7 +1,5 @@
 package dev.troupe.app.node;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A setting that cannot be used; the message names the key. Ends the start with exit status 2. */
 public final class BadSetting extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -9,7 +7,6 @@ public final class BadSetting extends RuntimeException {
   /**
    * @param message names the key already
    */
-  @InternalApi
   public BadSetting(String message) {
     super(message);
   }

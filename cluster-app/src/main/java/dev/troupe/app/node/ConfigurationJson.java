@@ -2,10 +2,8 @@ package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.raft.Configuration;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The members of a Raft group, as statuses and the answers of {@code /members} show them. */
-@InternalApi
 public final class ConfigurationJson {
 
   private ConfigurationJson() {}

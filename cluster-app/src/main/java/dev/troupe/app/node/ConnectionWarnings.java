@@ -6,10 +6,8 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Thins out Pekko's warnings of a failed connection, which repeat while a node is down. */
-@InternalApi
 public final class ConnectionWarnings extends Filter<ILoggingEvent> {
   private static final String LOGGER = "org.apache.pekko.stream.Materializer";
   private static final long PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.actor.AddressFromURIString;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One node as all nodes know it.
@@ -20,7 +19,6 @@ public record Member(
     String name, String host, int clusterPort, int redisPort, SortedSet<String> roles) {
 
   /** What {@link #isHost} takes, as the end of a sentence. */
-  @InternalApi
   public static final String HOSTS =
       "must be an address (10.0.0.1, fd00::1) or a name of letters, digits and '-', with dots between"
           + " its parts, the last of which begins with a letter; no '_' (Docker Compose: set"
@@ -42,7 +40,6 @@ public record Member(
   }
 
   /** The host as it stands in addresses. */
-  @InternalApi
   public String hostInAddress() {
     return Ports.inAddress(host);
   }
@@ -55,7 +52,6 @@ public record Member(
   /**
    * True if a node can have this host: Pekko's addresses are URIs, which do not take every name.
    */
-  @InternalApi
   public static boolean isHost(String host) {
     return host.matches("[A-Za-z0-9._-]{1,253}|\\[?[0-9A-Fa-f:.]{2,45}\\]?")
         && AddressFromURIString.unapply("pekko://x@" + withPort(host, 1)).isDefined();

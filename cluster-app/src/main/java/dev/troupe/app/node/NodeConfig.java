@@ -3,9 +3,12 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.kv.Password;
+import dev.troupe.app.migration.RemovedSettings;
 import dev.troupe.app.node.masters.MasterGroup;
 import dev.troupe.app.node.masters.RemoteMasters;
 import dev.troupe.app.node.membership.MemberDirectory;
@@ -15,6 +18,7 @@ import dev.troupe.app.node.settings.OwnCertificate;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.local.FoundPlace;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
@@ -45,6 +49,19 @@ public final class NodeConfig {
 
   private static final String JOURNAL_PLUGIN = "pekko.persistence.journal.plugin";
 
+  /** Resolves a value of the node's file that refers to a default. */
+  private record Among(Config all) implements ConfigResolver {
+    @Override
+    public ConfigValue lookup(String path) {
+      return all.hasPath(path) ? all.getValue(path) : null;
+    }
+
+    @Override
+    public ConfigResolver withFallback(ConfigResolver fallback) {
+      return this;
+    }
+  }
+
   private NodeConfig() {}
 
   /**
@@ -64,8 +81,8 @@ public final class NodeConfig {
           own.withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
               .withFallback(defaults)
               .resolve();
-      Config written = own.resolveWith(all); // a value may refer to another one of the file
-      new KnownKeys(defaults).check(written);
+      Config written = own.resolve(ConfigResolveOptions.defaults().appendResolver(new Among(all)));
+      new KnownKeys(defaults).check(RemovedSettings.dropFrom(written));
       DERIVED.forEach((key, source) -> refuseDerived(written, key, source));
       OF_APPLICATIONS.forEach(section -> refuseOfApplications(written, section));
       Config node = FoundPlace.withFolder(all.getConfig(NodeSettings.SECTION), file);
@@ -140,16 +157,15 @@ public final class NodeConfig {
 
   /** The masters name no plugin, so the default decides where their state is. */
   private static Config withMasters(Config config, NodeSettings settings) {
-    if (Masters.arePinned(config, settings.data())
-        && Files.exists(RoleVoters.MASTERS.file(settings))) {
+    if (Pinning.isOn(config, settings.data()) && Files.exists(RoleVoters.MASTERS.file(settings))) {
       throw new BadSetting(
-          String.join(", ", Masters.SETTINGS.values()),
+          String.join(", ", Pinning.SETTINGS.values()),
           "must be auto: this node's masters are replicated, and a pinned one would know no file. To pin them all the same, delete "
               + RoleVoters.MASTERS.file(settings));
     }
     if (!settings.votes()
         || !settings.roles().contains(ServiceSpecs.mastersRole())
-        || Masters.arePinned(config, settings.data())
+        || Pinning.isOn(config, settings.data())
         || !config.getString(JOURNAL_PLUGIN).equals("troupe.journal")) {
       return config;
     }

@@ -3,6 +3,9 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
 import dev.troupe.net.Network;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
@@ -15,24 +18,34 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a node gives to its services at the start of an ActorSystem.
  *
- * @param system the ActorSystem, whose configuration has all settings
  * @param settings the node's own
- * @param network the node's data lane, which all its services share: begin the names that you
- *     register with your own
- * @param cluster who else is there, and what they play
- * @param masters runs what a cluster has only once
+ * @param member the node in its cluster
  */
-public record NodeContext(
-    ActorSystem<?> system,
-    NodeSettings settings,
-    Network network,
-    ClusterDirectory cluster,
-    Masters masters) {
+public record NodeContext(NodeSettings settings, ClusterNode member) {
+
+  /** The ActorSystem, whose configuration has all settings. */
+  public ActorSystem<?> system() {
+    return member.system();
+  }
+
+  /** The data lane, which all services share: begin the names that you register with your own. */
+  public Network network() {
+    return member.network();
+  }
+
+  /** Who else is there, and what they play. */
+  public Directory cluster() {
+    return member.directory();
+  }
+
+  /** Runs what a cluster has only once. */
+  public Masters masters() {
+    return member.masters();
+  }
 
   /** The folder of a service below the node's own; it is for the service to make it. */
   public Path folder(NodeService service) {
@@ -49,9 +62,8 @@ public record NodeContext(
     return clientTls(port, settings.tls().map(TlsFiles::ca));
   }
 
-  @InternalApi
   public Consumer<ChannelPipeline> clientTls(String port, Optional<Path> ca) throws BadTlsFile {
-    SettingsReader in = new SettingsReader(system.settings().config());
+    SettingsReader in = new SettingsReader(system().settings().config());
     Optional<PemFiles> files =
         in.redisTls().map(own -> new PemFiles(own.certificate(), own.key(), ca));
     boolean required = in.bool("redis-tls.required") || in.clients().tlsRequired();
@@ -61,15 +73,13 @@ public record NodeContext(
   }
 
   /** The number of a port that one of the node's services declares. */
-  @InternalApi
   public int port(String name) {
-    return settings.allPorts().get(DeclaredPort.named(name));
+    return settings.port(DeclaredPort.named(name));
   }
 
   /** For a declared port without a host of its own, which takes the node's if it is protected. */
-  @InternalApi
   public PortAccess access(String port, boolean hasSecret) {
-    Config config = system.settings().config();
+    Config config = system().settings().config();
     PortAccess access = PortAccess.of(config, DeclaredPort.named(port).section());
     return config.getString(PortAccess.DEFAULTS + ".host").isEmpty()
         ? access.at(settings.clientHost(hasSecret))
@@ -77,7 +87,6 @@ public record NodeContext(
   }
 
   /** The certificate that the client ports of a node with these settings show, if it has one. */
-  @InternalApi
   public static Optional<PemFiles> certificateForClients(Config config) {
     return new SettingsReader(config).redisTls();
   }
@@ -85,15 +94,15 @@ public record NodeContext(
   /**
    * Runs a blocking task once some node has the role, so that other clusters pay nothing for it.
    */
-  @InternalApi
   public void oncePlayed(String role, Runnable task) {
     AtomicBoolean started = new AtomicBoolean();
-    cluster.subscribe(
-        all -> {
-          if (all.values().stream().anyMatch(it -> it.roles().contains(role))
-              && !started.getAndSet(true)) {
-            system.dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
-          }
-        });
+    cluster()
+        .subscribe(
+            all -> {
+              if (all.values().stream().anyMatch(it -> it.roles().contains(role))
+                  && !started.getAndSet(true)) {
+                system().dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
+              }
+            });
   }
 }

@@ -7,12 +7,13 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.http.NodeHttp;
 import dev.troupe.app.node.http.StatusJson;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.settings.AdminPortSetting;
 import dev.troupe.app.node.settings.MonitoringSettings;
 import dev.troupe.app.node.settings.PortClaim;
 import dev.troupe.app.node.store.Relocation;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.LockFile;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
@@ -21,8 +22,9 @@ import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
@@ -39,7 +41,7 @@ public final class NodeProcess {
    * @throws CommandFailure for what its user can mend: a bad setting (exit status 2), a taken port,
    *     a folder that another node uses, storage that cannot be read (1)
    */
-  public static void run(Path configFile, NodeServices.Factory factory, Consumer<String> say) {
+  public static void run(Path configFile, PlayedServices.Factory factory, Consumer<String> say) {
     Config config;
     NodeSettings settings;
     try {
@@ -93,7 +95,9 @@ public final class NodeProcess {
   }
 
   private static void checkPorts(NodeSettings settings) {
-    Place place = new Place(settings.name(), settings.data(), opened(settings));
+    Map<String, Integer> ports = new HashMap<>();
+    opened(settings).forEach((port, number) -> ports.put(port.name(), number));
+    Place place = new Place(settings.name(), settings.data(), ports);
     Ports.firstTaken(settings.bindHost(), place)
         .ifPresent(
             message -> {
@@ -102,10 +106,10 @@ public final class NodeProcess {
   }
 
   /** Its ports but for that of the store, if the node does not play it. */
-  private static Map<NodePort, Integer> opened(NodeSettings settings) {
-    Map<NodePort, Integer> ports = new EnumMap<>(settings.ports());
+  private static Map<DeclaredPort, Integer> opened(NodeSettings settings) {
+    Map<DeclaredPort, Integer> ports = new TreeMap<>(settings.ports());
     if (!settings.roles().contains(StoreNode.ROLE)) {
-      ports.remove(NodePort.REDIS);
+      ports.remove(DeclaredPort.REDIS);
     }
     return ports;
   }
@@ -119,11 +123,11 @@ public final class NodeProcess {
   }
 
   private static void runLocked(
-      Config config, NodeSettings settings, NodeServices.Factory factory, Consumer<String> say)
+      Config config, NodeSettings settings, PlayedServices.Factory factory, Consumer<String> say)
       throws IOException {
     Path pidFile = settings.data().resolve("node.pid");
     PidFile.of(ProcessHandle.current()).write(pidFile);
-    NodeServices.Factory checked =
+    PlayedServices.Factory checked =
         (system, node) -> {
           Relocation.warnAtStart(system, node, say);
           return factory.start(system, node);
@@ -151,10 +155,12 @@ public final class NodeProcess {
             .filter(port -> !port.getKey().isOptional())
             .map(
                 port ->
-                    port.getKey().key()
+                    port.getKey().name()
                         + " "
                         + Member.withPort(
-                            port.getKey() == NodePort.HTTP ? NodeHttp.HOST : settings.bindHost(),
+                            port.getKey().equals(DeclaredPort.HTTP)
+                                ? NodeHttp.HOST
+                                : settings.bindHost(),
                             port.getValue()))
             .collect(Collectors.joining("  "));
     return "%s serves: %s  log %s"

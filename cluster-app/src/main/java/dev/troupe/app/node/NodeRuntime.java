@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.settings.ChosenPort;
 import dev.troupe.journal.DamagedJournalException;
 import dev.troupe.raft.version.ClusterVersion;
@@ -28,7 +29,7 @@ public final class NodeRuntime {
 
   private final Config config;
   private final NodeSettings settings;
-  private final NodeServices.Factory factory;
+  private final PlayedServices.Factory factory;
   private final Consumer<NodeSettings> onServing;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -38,18 +39,12 @@ public final class NodeRuntime {
    * @param config the node's file over the defaults, see {@link NodeConfig#load}
    * @param settings the same, checked
    * @param factory what to play on each ActorSystem
-   * @param onServing is run once, when the first ActorSystem serves
+   * @param onServing gets the settings with the chosen ports, when the first ActorSystem serves
    */
   public NodeRuntime(
-      Config config, NodeSettings settings, NodeServices.Factory factory, Runnable onServing) {
-    this(config, settings, factory, chosen -> onServing.run());
-  }
-
-  /** The same; it is told the settings with the ports that the node has chosen itself. */
-  NodeRuntime(
       Config config,
       NodeSettings settings,
-      NodeServices.Factory factory,
+      PlayedServices.Factory factory,
       Consumer<NodeSettings> onServing) {
     this.settings = ChosenPort.in(settings, config);
     this.config = NodeConfig.complete(config, this.settings);

@@ -2,7 +2,10 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.net.users.Login;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,14 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * A system that nodes play, such as the replicated store. {@link AllServices} lists them all; which
- * of them a node has, its setting {@code troupe.node.roles} says. Troupe's own are {@link
- * DeclaredService}s.
+ * of them a node has, its setting {@code troupe.node.roles} says. Each class declares itself by a
+ * {@link ServiceSpec}.
  *
  * <p>Its class is used before the node's log is open, so it must have no logger; its {@link
  * Running} part may.
@@ -30,11 +32,17 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public interface NodeService {
 
   /** Its name: its role, and its key in a node's status. Lower-case letters. */
-  String name();
+  default String name() {
+    return spec().role();
+  }
+
+  private ServiceSpec spec() {
+    return getClass().getAnnotation(ServiceSpec.class);
+  }
 
   /** False for one that nodes run only on demand, as by {@code up --with}. */
   default boolean isUsual() {
-    return true;
+    return spec().onDemand().isEmpty();
   }
 
   /** Adds those of its settings that follow from the node's, also on a node without its role. */
@@ -44,7 +52,7 @@ public interface NodeService {
 
   /** The services that a node must play besides, if it plays this one. */
   default Set<String> needs() {
-    return Set.of();
+    return Set.of(spec().needs());
   }
 
   /**
@@ -113,20 +121,18 @@ public interface NodeService {
    */
   default CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
     return holder(here)
-        .map(it -> it.retire(leaving, cluster.isAloneWith(name(), leaving)).thenApply(Handover::of))
+        .map(it -> it.retire(leaving, cluster.isAloneWith(name(), leaving)))
         .orElse(CompletableFuture.completedFuture(Handover.DONE));
   }
 
   /**
    * Says how far a node with an empty disk is in getting its copies. Asked as {@link #retire} is.
    */
-  @InternalApi
   default CompletionStage<Handover> refill(NodeContext here, String node, ClusterView cluster) {
     return CompletableFuture.completedFuture(Handover.DONE);
   }
 
   /** The system's own way to retire a member, which {@link #retire} and {@link #keep} use. */
-  @InternalApi
   default Optional<DataHolder> holder(NodeContext here) {
     return Optional.empty();
   }
@@ -149,13 +155,11 @@ public interface NodeService {
     CompletionStage<HttpResponse> answer(HttpRequest request);
 
     /** Who may make this request once the cluster has users; by default an administrator. */
-    @InternalApi
     default boolean permits(Login user, HttpRequest request) {
       return user.isAdmin();
     }
 
     /** The same route for other users. */
-    @InternalApi
     default Route permitting(BiPredicate<Login, HttpRequest> rule) {
       Route route = this;
       return new Route() {

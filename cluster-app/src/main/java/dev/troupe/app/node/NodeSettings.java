@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.raft.MemberAddresses;
 import dev.troupe.shards.StoreNode;
@@ -13,14 +12,12 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A node's settings, the section {@code troupe.node}; {@code reference.conf} documents each key.
@@ -28,7 +25,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param name this node
  * @param data its folder, absolute
  * @param bindHost where the Redis and the cluster port listen
- * @param allPorts where the node listens; without those that it is to choose itself
+ * @param ports where the node listens; without those that it is to choose itself
  * @param members all nodes by name
  * @param joins this node waits to be added to the store's group
  * @param passwordFile holds the password of the Redis port
@@ -45,7 +42,7 @@ public record NodeSettings(
     String name,
     Path data,
     String bindHost,
-    @InternalApi SortedMap<DeclaredPort, Integer> allPorts,
+    SortedMap<DeclaredPort, Integer> ports,
     SortedMap<String, Member> members,
     boolean joins,
     Optional<Path> passwordFile,
@@ -76,127 +73,18 @@ public record NodeSettings(
 
   /** Keeps the members in the order of their names. */
   public NodeSettings {
-    allPorts = Collections.unmodifiableSortedMap(new TreeMap<>(allPorts));
+    ports = Collections.unmodifiableSortedMap(new TreeMap<>(ports));
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
   }
 
-  /** Of a node that chooses the ports which {@link NodePort} does not name. */
-  public NodeSettings(
-      String name,
-      Path data,
-      String bindHost,
-      Map<NodePort, Integer> ports,
-      SortedMap<String, Member> members,
-      boolean joins,
-      Optional<Path> passwordFile,
-      Optional<TlsFiles> tls,
-      LogBounds log,
-      Duration restartLeast,
-      Duration restartGreatest,
-      Duration stopLimit,
-      Duration statusLimit,
-      boolean votes) {
-    this(
-        name,
-        data,
-        bindHost,
-        declared(ports),
-        members,
-        joins,
-        passwordFile,
-        tls,
-        log,
-        restartLeast,
-        restartGreatest,
-        stopLimit,
-        statusLimit,
-        votes);
-  }
-
-  /** Of a node that is listed in {@code members}. */
-  public NodeSettings(
-      String name,
-      Path data,
-      String bindHost,
-      Map<NodePort, Integer> ports,
-      SortedMap<String, Member> members,
-      boolean joins,
-      Optional<Path> passwordFile,
-      Optional<TlsFiles> tls,
-      LogBounds log,
-      Duration restartLeast,
-      Duration restartGreatest,
-      Duration stopLimit,
-      Duration statusLimit) {
-    this(
-        name,
-        data,
-        bindHost,
-        ports,
-        members,
-        joins,
-        passwordFile,
-        tls,
-        log,
-        restartLeast,
-        restartGreatest,
-        stopLimit,
-        statusLimit,
-        true);
-  }
-
-  /** Of a node that is told its ports for Redis, HTTP and the cluster, and no other. */
-  public NodeSettings(
-      String name,
-      Path data,
-      String bindHost,
-      int redisPort,
-      int httpPort,
-      int clusterPort,
-      SortedMap<String, Member> members,
-      boolean joins,
-      Optional<Path> passwordFile,
-      Optional<TlsFiles> tls,
-      LogBounds log,
-      Duration restartLeast,
-      Duration restartGreatest,
-      Duration stopLimit,
-      Duration statusLimit) {
-    this(
-        name,
-        data,
-        bindHost,
-        Map.of(NodePort.REDIS, redisPort, NodePort.HTTP, httpPort, NodePort.CLUSTER, clusterPort),
-        members,
-        joins,
-        passwordFile,
-        tls,
-        log,
-        restartLeast,
-        restartGreatest,
-        stopLimit,
-        statusLimit);
-  }
-
-  private static SortedMap<DeclaredPort, Integer> declared(Map<NodePort, Integer> ports) {
-    SortedMap<DeclaredPort, Integer> all = new TreeMap<>();
-    ports.forEach((port, number) -> all.put(port.declared(), number));
-    return all;
-  }
-
-  /** Those of its ports that {@link NodePort} names. */
-  public Map<NodePort, Integer> ports() {
-    Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
-    for (NodePort port : NodePort.values()) {
-      ports.computeIfAbsent(port, it -> allPorts.get(it.declared()));
-    }
-    return Collections.unmodifiableMap(ports);
+  /** The number of a port that this node has. */
+  public int port(DeclaredPort port) {
+    return ports.get(port);
   }
 
   /** The same with a port that the node has chosen itself. */
-  @InternalApi
   public NodeSettings with(DeclaredPort port, int number) {
-    SortedMap<DeclaredPort, Integer> all = new TreeMap<>(allPorts);
+    SortedMap<DeclaredPort, Integer> all = new TreeMap<>(ports);
     all.put(port, number);
     return new NodeSettings(
         name,
@@ -304,17 +192,17 @@ public record NodeSettings(
 
   /** Port of the Redis protocol. */
   public int redisPort() {
-    return ports().get(NodePort.REDIS);
+    return port(DeclaredPort.REDIS);
   }
 
   /** Port of status and health. */
   public int httpPort() {
-    return ports().get(NodePort.HTTP);
+    return port(DeclaredPort.HTTP);
   }
 
   /** Port of Pekko's remoting. */
   public int clusterPort() {
-    return ports().get(NodePort.CLUSTER);
+    return port(DeclaredPort.CLUSTER);
   }
 
   /** The services that this node plays. */
@@ -366,7 +254,6 @@ public record NodeSettings(
   }
 
   /** Where this node looks for the members that the store's log names. */
-  @InternalApi
   public MemberAddresses addresses() {
     Map<String, String> listed = new TreeMap<>();
     members.forEach((node, member) -> listed.put(node, member.address()));

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param groups its members of Raft groups
  * @param services what it plays, by name
- * @param ready true if it can serve its clients: see {@link NodeServices#ready}
+ * @param ready true if it can serve its clients
  */
 public record NodeStatus(
     List<RaftStatus> groups, SortedMap<String, ServiceStatus> services, boolean ready) {

@@ -6,9 +6,11 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.audit.AuditSettings;
 import dev.troupe.app.metrics.NodeMetrics;
+import dev.troupe.app.migration.UserFiles;
 import dev.troupe.app.node.formation.ClusterFormation;
 import dev.troupe.app.node.health.RaftWatcher;
 import dev.troupe.app.node.http.NodeHttp;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.node.services.UserPeers;
 import dev.troupe.app.node.settings.SettingsReader;
@@ -50,19 +52,18 @@ public final class NodeSystem {
    * @param generation counts the node's ActorSystems, from 1
    */
   static NodeSystem start(
-      Config config, NodeSettings settings, int generation, NodeServices.Factory factory)
+      Config config, NodeSettings settings, int generation, PlayedServices.Factory factory)
       throws Exception {
-    UserPeers.markIfJournalIsNew(settings.data());
+    UserFiles.markIfJournalIsNew(settings.data());
     ActorSystem<NodeGuardian.Command> system =
         ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();
-    NodeServices services = null;
+    PlayedServices services = null;
     ClusterVersion version = null;
     try {
       version = ClusterVersion.get(system);
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
       AuditLog.start(system, settings.name(), settings.data(), auditSettings(config));
-      // A node of 0.5 takes one that has the RaftWatcher, but not yet the users, for an older one.
       var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());

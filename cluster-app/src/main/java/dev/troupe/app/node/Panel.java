@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -23,7 +22,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * @param ofUser the data as a user may see them, who then needs only some right to the service
  * @param contents by key; they check the user's rights themselves
  */
-@InternalApi
 public record Panel(
     String name,
     String title,

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.node.store.Relocation;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
@@ -19,7 +20,6 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -36,7 +36,7 @@ public final class RoleGroup implements AutoCloseable {
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
-  private final ClusterDirectory cluster;
+  private final Directory cluster;
   private final RoleVoters voters;
   private final Relocation relocation;
   private final SortedMap<String, String> first;
@@ -47,7 +47,7 @@ public final class RoleGroup implements AutoCloseable {
 
   /** Call it after the store has started, if the node plays it. */
   public RoleGroup(
-      ActorSystem<?> system, NodeSettings settings, ClusterDirectory cluster, RoleVoters voters)
+      ActorSystem<?> system, NodeSettings settings, Directory cluster, RoleVoters voters)
       throws IOException {
     this.system = system;
     this.settings = settings;
@@ -64,8 +64,8 @@ public final class RoleGroup implements AutoCloseable {
         (members, joining) ->
             Raft.get(system)
                 .start(
-                    new GroupSpec(
-                        voters.group(), settings.name(), members, joining, machine, false)));
+                    new GroupSpec(voters.group(), settings.name(), members, machine)
+                        .withJoins(joining)));
   }
 
   /**
@@ -73,7 +73,6 @@ public final class RoleGroup implements AutoCloseable {
    *
    * @param member is given the members of its {@link GroupSpec}, and whether it joins
    */
-  @InternalApi
   public <T> T startBy(BiFunction<SortedMap<String, String>, Boolean, T> member) {
     T started = member.apply(first, joins);
     looking = Raft.get(system).followStatus(this::follow);
@@ -107,7 +106,6 @@ public final class RoleGroup implements AutoCloseable {
     return find(groups, voters.group()).orElseThrow();
   }
 
-  @InternalApi
   public static Optional<RaftStatus> find(List<RaftStatus> groups, String name) {
     return groups.stream().filter(member -> member.group().equals(name)).findFirst();
   }

@@ -5,6 +5,7 @@ import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.app.users.UsersClient;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
@@ -21,7 +22,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -29,18 +29,13 @@ import org.slf4j.LoggerFactory;
  * its log says who is in the cluster, so {@code troupe members} changes all these groups.
  */
 public record RoleVoters(String group, String role) {
-  @InternalApi
   public static final RoleVoters MASTERS = new RoleVoters("masters", ServiceSpecs.mastersRole());
-
-  /** ZooKeeper's own group. Only the released API keeps it here. */
-  public static final RoleVoters ZOOKEEPER = new RoleVoters("zookeeper", "zookeeper");
 
   /** In place of a role, for a group in which all voters vote. */
   private static final String ANY_ROLE = "";
 
-  @InternalApi public static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
+  public static final RoleVoters USERS = new RoleVoters(UsersClient.NAME, ANY_ROLE);
 
-  @InternalApi
   public static final List<String> GROUPS =
       Stream.concat(
               Stream.of(MASTERS.group(), UsersClient.NAME), ServiceSpecs.withOwnGroup().stream())
@@ -49,7 +44,6 @@ public record RoleVoters(String group, String role) {
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 
   /** Whether the voters of a group of this name are kept so. */
-  @InternalApi
   public static boolean keep(String group) {
     return GROUPS.contains(group);
   }
@@ -58,7 +52,6 @@ public record RoleVoters(String group, String role) {
    * A node without the role notes the first voters all the same. Should it get the role later, it
    * then joins their group, and does not found a second one.
    */
-  @InternalApi
   public void noteOthers(NodeSettings node, Raft raft) throws IOException {
     if (!node.roles().contains(role)
         && node.members().values().stream().anyMatch(other -> other.roles().contains(role))) {
@@ -138,7 +131,7 @@ public record RoleVoters(String group, String role) {
       NodeSettings node,
       RaftStatus own,
       Optional<RaftStatus> store,
-      Map<String, ClusterDirectory.Node> seen) {
+      Map<String, Directory.Node> seen) {
     if (!decides(own, store, name -> plays(node, seen, name, role))
         || node.addresses().hasMoved(own.configuration().members())) {
       return Optional.empty();
@@ -191,9 +184,8 @@ public record RoleVoters(String group, String role) {
   }
 
   /** By what a node says of itself, else by the settings; a node that neither knows plays all. */
-  @InternalApi
   public static boolean plays(
-      NodeSettings node, Map<String, ClusterDirectory.Node> seen, String name, String role) {
+      NodeSettings node, Map<String, Directory.Node> seen, String name, String role) {
     if (role.equals(ANY_ROLE)) {
       return true;
     } else if (seen.containsKey(name)) {

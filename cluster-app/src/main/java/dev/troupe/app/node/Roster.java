@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.app.node.membership.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
@@ -18,8 +19,8 @@ import org.apache.pekko.cluster.Cluster;
 
 /**
  * The nodes that are meant to play a role, dead or alive. It follows {@code troupe members}, unlike
- * the settings, and keeps a dead node, unlike the {@link ClusterDirectory}. A node that retires is
- * not among them.
+ * the settings, and keeps a dead node, unlike the {@link Directory}. A node that retires is not
+ * among them.
  */
 public final class Roster implements AutoCloseable {
   private static final Duration FIRST_LIMIT = Duration.ofMillis(500);
@@ -62,12 +63,11 @@ public final class Roster implements AutoCloseable {
 
   /** Empty if the member that knows the voters has not answered. */
   static Optional<Set<String>> of(
-      NodeSettings node,
-      List<RaftStatus> groups,
-      Map<String, ClusterDirectory.Node> seen,
-      String role) {
+      NodeSettings node, List<RaftStatus> groups, Map<String, Directory.Node> seen, String role) {
     Set<String> all = new TreeSet<>(node.members().keySet());
-    seen.values().stream().filter(ClusterDirectory.Node::votes).forEach(it -> all.add(it.name()));
+    seen.values().stream()
+        .filter(it -> !it.roles().contains(Directory.NO_VOTE))
+        .forEach(it -> all.add(it.name()));
     Optional<Configuration> group =
         RoleGroup.find(groups, ClusterView.STORE)
             .or(() -> RoleGroup.find(groups, RoleVoters.MASTERS.group()))

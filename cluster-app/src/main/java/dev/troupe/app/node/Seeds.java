@@ -18,7 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a node without a vote first asks for its cluster.
@@ -26,7 +25,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param listed {@code troupe.node.seeds}
  * @param service {@code troupe.node.seed-service}, which Pekko Discovery looks up
  */
-@InternalApi
 public record Seeds(List<Seed> listed, Optional<String> service) {
 
   /** The cluster port of a seed that names none. */

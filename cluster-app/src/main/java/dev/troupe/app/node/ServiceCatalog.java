@@ -17,10 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The installed {@link NodeService}s, and what follows from them for a node's settings. */
-@InternalApi
 public final class ServiceCatalog {
 
   /** In the order in which they start. */

@@ -3,7 +3,6 @@ package dev.troupe.app.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How a node's part of a system stands.
@@ -16,7 +15,7 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
   /**
    * Key of the details: the lines that a client needs, which {@code up} prints. They are public.
    */
-  @InternalApi public static final String CONNECT = "connect";
+  public static final String CONNECT = "connect";
 
   /** Of a part that can serve clients. */
   public static ServiceStatus ready() {
@@ -38,25 +37,21 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
     details.put("damage", isDegraded() ? details.get("damage").asText() + "; " + why : why);
   }
 
-  @InternalApi
   public boolean isDegraded() {
     return details.has("damage");
   }
 
   /** Why it is not ready, or else degraded; empty if it is well. */
-  @InternalApi
   public Optional<String> illness() {
     return problem.or(() -> Optional.ofNullable(details.path("damage").textValue()));
   }
 
   /** True if it can serve clients. */
-  @InternalApi
   public boolean isReady() {
     return problem.isEmpty();
   }
 
   /** {@code ready}, {@code problem} (a text or null), and the details. */
-  @InternalApi
   public ObjectNode json() {
     return JsonNodeFactory.instance
         .objectNode()

@@ -3,7 +3,6 @@ package dev.troupe.app.node;
 import dev.troupe.net.tls.PemFiles;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * PEM files for mutual TLS between nodes.
@@ -14,13 +13,11 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public record TlsFiles(Path certificate, Path key, Path ca) {
 
-  @InternalApi
   public PemFiles forClients() {
     return new PemFiles(certificate, key, Optional.empty());
   }
 
   /** For whatever speaks TLS. */
-  @InternalApi
   public PemFiles forAll() {
     return new PemFiles(certificate, key, Optional.of(ca));
   }

@@ -3,8 +3,8 @@
  * and {@code NodeService}.
  *
  * <p>Each package below uses only those before it: {@code settings}, {@code health}, {@code store},
- * {@code membership}, {@code masters}, {@code formation}, {@code services}, {@code http}. Released
- * types keep this package, so it has both what they all use and the process that starts them.
+ * {@code membership}, {@code masters}, {@code formation}, {@code services}, {@code http}. This
+ * package has both what they all use and the process that starts them.
  *
  * <p>Beside the systems' data, a node's folder has these small files:
  *

@@ -8,17 +8,15 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Identifies a build of Troupe.
  *
- * @param version the number of its release; empty if a node does not report it
+ * @param version the number of its release; empty if a node does not answer
  * @param commit abbreviated; empty if it was not built in a Git clone
  * @param date the commit's day in UTC, so that builds are reproducible
- * @param format the version of stored data and messages; empty if a node does not report it
+ * @param format the version of stored data and messages; empty if a node does not answer
  */
-@InternalApi
 public record BuildInfo(
     Optional<String> version,
     Optional<String> commit,
@@ -26,7 +24,7 @@ public record BuildInfo(
     Optional<Integer> format) {
 
   /** Rises with each release that writes what the last cannot read; see the upgrade page. */
-  static final int FORMAT = 6;
+  static final int FORMAT = 7;
 
   private static final String UNKNOWN = "unknown";
   private static final BuildInfo CURRENT = load();
@@ -62,13 +60,11 @@ public record BuildInfo(
     return Optional.ofNullable(value).filter(it -> it.matches(pattern));
   }
 
-  /** The releases before 0.6.0 report no version, and are numbered by their formats. */
   static BuildInfo ofJson(JsonNode build) {
     Optional<Integer> format =
         Optional.of(build.path("format")).filter(JsonNode::isInt).map(JsonNode::intValue);
     return new BuildInfo(
-        Optional.ofNullable(build.path("version").textValue())
-            .or(() -> format.map(it -> "0." + it)),
+        Optional.ofNullable(build.path("version").textValue()),
         Optional.ofNullable(build.path("commit").textValue()),
         Optional.ofNullable(build.path("date").textValue()),
         format);

@@ -143,8 +143,9 @@ public record ClusterFile(
 
   private int nextFree(int after) {
     for (int number = after + 1; basePort + Place.PORTS_A_NODE * (number + 1) <= 65_536; number++) {
-      Collection<Integer> ports = Place.of(data, basePort, number).ports().values();
-      if (later.added().stream().allMatch(it -> Collections.disjoint(it.ports().values(), ports))) {
+      Collection<Integer> ports = Place.of(data, basePort, number).allPorts().values();
+      if (later.added().stream()
+          .allMatch(it -> Collections.disjoint(it.allPorts().values(), ports))) {
         return number;
       }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
+import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What the nodes' answers amount to: lags, the exit status, and the JSON that checks rely on. */
 public final class ClusterView {
@@ -34,10 +34,10 @@ public final class ClusterView {
   public static final String NON_VOTERS = "nonVoters";
 
   /** In the status of a voter's store: the names of those that have left its group. */
-  @InternalApi public static final String FORMER_VOTERS = "formerVoters";
+  public static final String FORMER_VOTERS = "formerVoters";
 
   /** The field of a node's status with the cluster version. */
-  @InternalApi public static final String VERSION = "clusterVersion";
+  public static final String VERSION = "clusterVersion";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -96,7 +96,6 @@ public final class ClusterView {
   }
 
   /** The names that any node remembers to have left the store's group. */
-  @InternalApi
   public Set<String> formerVoters() {
     return nodes.stream()
         .flatMap(node -> node.services().path("store").path(FORMER_VOTERS).valueStream())
@@ -222,12 +221,18 @@ public final class ClusterView {
     return json;
   }
 
-  /** The latest that a node knows, by a voter's word if possible. Nodes before 0.6 know none. */
+  /**
+   * The latest that a node knows, by a voter's word if possible. Only a node with the newer program
+   * knows that the version waits.
+   */
   Optional<JsonNode> version() {
     return nodes.stream()
         .sorted(Comparator.comparing(node -> !votes(node)))
         .flatMap(node -> node.status().map(it -> it.get(VERSION)).stream())
-        .min(Comparator.comparing(version -> version.hasNonNull("waitsFor")));
+        .max(
+            Comparator.comparing(
+                    (JsonNode it) -> ModuleDescriptor.Version.parse(it.path("version").asText()))
+                .thenComparing(it -> it.hasNonNull("waitsFor")));
   }
 
   private ObjectNode json(NodeView node) {
@@ -255,13 +260,12 @@ public final class ClusterView {
     OptionalLong lag = lag(member);
     lag.ifPresentOrElse(entries -> json.put("lag", entries), () -> json.putNull("lag"));
     for (String key : List.of("roleSince", "leaderSince", "membersSince")) {
-      json.put(key, member.path(key).textValue()); // null too of a node that does not know the key
+      json.put(key, member.path(key).textValue());
     }
     return json;
   }
 
   /** Whether all nodes but this one answer, and none of them has the role. */
-  @InternalApi
   public boolean isAloneWith(String role, String node) {
     return nodes.stream()
         .filter(other -> !other.place().name().equals(node))

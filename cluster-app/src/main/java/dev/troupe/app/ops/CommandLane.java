@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
@@ -52,7 +51,6 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
    * Shortens the start of a process that will {@link #open} one and log nothing. Call it first of
    * all.
    */
-  @InternalApi
   public static void prepare() {
     System.setProperty("io.netty.jfr.enabled", "false");
     // Only names channels. Else Netty looks for a network card, and warns where there is a tunnel.
@@ -65,7 +63,6 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
   }
 
   /** Begins to read the settings that {@link #open} needs. */
-  @InternalApi
   public static void readDefaults() {
     // The library keeps the result. A failure comes again when it is asked.
     var unused = CompletableFuture.runAsync(() -> ConfigFactory.defaultReference(LOADER));
@@ -99,7 +96,6 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
   }
 
   /** Starts only the ActorSystem, for a command that needs it for streams. */
-  @InternalApi
   public static ActorSystem<Void> start(String role) {
     return start(config(role));
   }

@@ -6,22 +6,24 @@ import java.net.BindException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A {@link ServiceSpec.Port} with its role, or a port of the node itself, whose role and section
  * are empty.
  */
-@InternalApi
 public record DeclaredPort(String name, int number, String role, String section)
     implements Comparable<DeclaredPort> {
 
   static final int USUAL_BASE_PORT = 7400;
 
-  private static final DeclaredPort CLUSTER = new DeclaredPort("cluster", 7412, "", "");
-  private static final List<DeclaredPort> OF_THE_NODE =
-      List.of(
-          new DeclaredPort("http", 7411, "", ""), CLUSTER, new DeclaredPort("data", 7413, "", ""));
+  public static final DeclaredPort HTTP = new DeclaredPort("http", 7411, "", "");
+  public static final DeclaredPort CLUSTER = new DeclaredPort("cluster", 7412, "", "");
+  public static final DeclaredPort DATA = new DeclaredPort("data", 7413, "", "");
+  private static final List<DeclaredPort> OF_THE_NODE = List.of(HTTP, CLUSTER, DATA);
+  public static final DeclaredPort REDIS = named("redis");
+
+  /** Those that never move. */
+  public static final List<DeclaredPort> FIXED = List.of(REDIS, HTTP, CLUSTER);
 
   /** In the order of their numbers. */
   public static List<DeclaredPort> all() {

@@ -3,7 +3,6 @@ package dev.troupe.app.ops;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A cluster as a client command finds it: by its folder, by the file or the answer of one of its
@@ -24,7 +23,6 @@ public record KnownCluster(
   }
 
   /** Present if the command reaches the places from another machine. */
-  @InternalApi
   public Optional<RemoteAccess> remote() {
     return places.stream().findFirst().flatMap(Place::remote);
   }

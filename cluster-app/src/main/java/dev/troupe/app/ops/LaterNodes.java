@@ -23,7 +23,7 @@ public record LaterNodes(
     List<Place> added, SortedSet<String> removed, SortedMap<String, Integer> workers) {
 
   /** None has come or gone. */
-  public static final LaterNodes NONE = new LaterNodes(List.of(), new TreeSet<>());
+  public static final LaterNodes NONE = new LaterNodes(List.of(), new TreeSet<>(), new TreeMap<>());
 
   private static final String ADDED = "added";
   private static final String REMOVED = "removed";
@@ -34,11 +34,6 @@ public record LaterNodes(
     added = List.copyOf(added);
     removed = Collections.unmodifiableSortedSet(new TreeSet<>(removed));
     workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
-  }
-
-  /** Of a cluster without workers. */
-  public LaterNodes(List<Place> added, SortedSet<String> removed) {
-    this(added, removed, new TreeMap<>());
   }
 
   /** With a further worker. */
@@ -94,7 +89,6 @@ public record LaterNodes(
     return List.copyOf(places);
   }
 
-  /** Nothing of older files, which do not know it. */
   static LaterNodes read(JsonNode json) {
     List<Place> added = new ArrayList<>();
     json.path(ADDED).forEach(node -> added.add(NodeFile.place(node)));
@@ -118,6 +112,6 @@ public record LaterNodes(
         .put("data", place.data().toString())
         .put("host", place.host())
         .put("config", place.configFile().toString());
-    json.set("ports", Place.portsJson(place.ports()));
+    place.ports().forEach(json.putObject("ports")::put);
   }
 }

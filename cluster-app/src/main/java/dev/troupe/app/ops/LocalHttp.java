@@ -19,6 +19,6 @@ public final class LocalHttp {
 
   /** Whichever node has this HTTP port. */
   static Place at(int port) {
-    return new Place("", Path.of(""), Map.of(NodePort.HTTP, port));
+    return new Place("", Path.of(""), Map.of("http", port));
   }
 }

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks a node to change who is in the store's group: {@code POST /members} with an object of {@code
@@ -61,12 +60,7 @@ public final class MembersClient {
     /** How a command ends on an answer that is not done. */
     public CommandFailure failure() {
       String error = json.path("error").asText();
-      if (status == 404
-          || error.matches("change must be add, (retire, keep, )?remove or transfer")) {
-        return new CommandFailure(
-            ExitCode.FAILED,
-            node + " runs an earlier version, which lacks this command; upgrade that node first");
-      }
+
       return new CommandFailure(
           isEarly() ? ExitCode.DEGRADED : ExitCode.FAILED, node + ": " + error);
     }
@@ -80,7 +74,6 @@ public final class MembersClient {
   }
 
   /** The request for the next step in replacing a voter by the node at an address. */
-  @InternalApi
   public static ObjectNode replace(String member, String host, int port) {
     return change("replace", member).put("host", host).put("port", port);
   }
@@ -109,17 +102,7 @@ public final class MembersClient {
     return JsonNodeFactory.instance.objectNode().put("change", change).put("member", member);
   }
 
-  /**
-   * Asks one node, which passes it on to the leader.
-   *
-   * @return who is in the group after it
-   * @throws CommandFailure if it was refused, nobody leads, or there is no answer
-   */
-  public JsonNode ask(Place place, ObjectNode change, Duration limit) {
-    return post(place, "/members", change, limit);
-  }
-
-  /** The same, for a caller that may ask again. */
+  /** Asks one node, which passes it on to the leader. */
   public Answer send(Place place, ObjectNode change, Duration limit) {
     try {
       return exchange(place, "/members", change, limit);
@@ -129,7 +112,6 @@ public final class MembersClient {
     }
   }
 
-  @InternalApi
   public JsonNode post(Place place, String path, ObjectNode change, Duration limit) {
     try {
       Answer answer = exchange(place, path, change, limit);

@@ -20,9 +20,6 @@ public final class NodeConfigWriter {
   /** Below the cluster's folder: the user's own settings for every node. */
   public static final String COMMON_FILE = AddedRoles.COMMON_FILE;
 
-  /** The resource with the node's own keys; {@link SettingsTemplate} adds those of its services. */
-  public static final String TEMPLATE = "/troupe-template.conf";
-
   /** The common file may say something of single voters. Only null ends HOCON's merging. */
   private static final String NO_MEMBERS = "troupe.node.members = null\ntroupe.node.members {}\n";
 
@@ -148,9 +145,8 @@ public final class NodeConfigWriter {
 
   /** But for those that move: they follow from the others. */
   private static String ports(Place place) {
-    return place.ports().entrySet().stream()
-        .filter(port -> !port.getKey().moves())
-        .map(port -> port.getKey().key() + " = " + port.getValue())
+    return DeclaredPort.FIXED.stream()
+        .map(port -> port.name() + " = " + place.port(port.name()))
         .collect(Collectors.joining(", "));
   }
 

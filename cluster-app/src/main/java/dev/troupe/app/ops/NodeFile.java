@@ -12,15 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a client command reads in the configuration file of a node on this machine. The node itself
@@ -32,7 +30,6 @@ public final class NodeFile {
   private static final Set<String> ANY_HOST = Set.of("0.0.0.0", "::");
 
   /** Where a node listens that is not told otherwise: the same as the first one of {@code up}. */
-  @InternalApi
   public static final Place USUAL = Place.of(Path.of(""), ClusterFile.USUAL_BASE_PORT, 1);
 
   private final Path file;
@@ -132,11 +129,10 @@ public final class NodeFile {
   }
 
   /** Where a node is, by its own answer to GET /status. */
-  @InternalApi
   public static Place place(JsonNode status) {
     Path data = Path.of(status.path("data").asText());
-    Map<NodePort, Integer> ports =
-        ports((port, usual) -> status.path("ports").path(port.key()).asInt(usual));
+    Map<String, Integer> ports = new HashMap<>(USUAL.ports());
+    status.path("ports").forEachEntry((port, number) -> ports.put(port, number.asInt()));
     return new Place(
         status.path("name").asText(),
         data,
@@ -170,7 +166,11 @@ public final class NodeFile {
 
   private KnownCluster writtenIn(Path data) {
     String name = node.getString("name");
-    Map<NodePort, Integer> ports = ports((port, usual) -> port("ports." + port.key(), usual));
+    Map<String, Integer> ports = new HashMap<>(USUAL.ports());
+    Set<String> named = node.hasPath("ports") ? node.getObject("ports").keySet() : Set.of();
+    named.stream()
+        .filter(port -> isNumber("ports." + port))
+        .forEach(port -> ports.put(port, node.getInt("ports." + port)));
     Place here = new Place(name, data, ports, host(name), file);
     List<Place> elsewhere = new ArrayList<>();
     for (String other : members()) {
@@ -186,20 +186,12 @@ public final class NodeFile {
     return FoundPlace.hasSeeds(node) ? Set.of() : new TreeSet<>(node.getObject("members").keySet());
   }
 
-  /** {@code named} gives a port's number, or else the usual one that it is handed. */
-  private static Map<NodePort, Integer> ports(BiFunction<NodePort, Integer, Integer> named) {
-    int cluster = named.apply(NodePort.CLUSTER, USUAL.cluster());
-    Map<NodePort, Integer> ports = new EnumMap<>(USUAL.ports());
-    ports.replaceAll(
-        (port, usual) -> named.apply(port, port.moves() ? port.beside(cluster) : usual));
-    return ports;
-  }
-
   private Place member(String name, Place here) {
     String key = "members." + name + ".";
-    Map<NodePort, Integer> ports = new EnumMap<>(here.ports());
-    ports.put(NodePort.REDIS, port(key + "redis-port", here.redis()));
-    ports.put(NodePort.CLUSTER, port(key + "cluster-port", here.cluster()));
+    Map<String, Integer> ports = new HashMap<>(here.ports());
+    ports.put("data", here.port("data"));
+    ports.put("redis", port(key + "redis-port", here.redis()));
+    ports.put("cluster", port(key + "cluster-port", here.cluster()));
     return new Place(name, Path.of(""), ports, node.getString(key + "host"), Path.of(""));
   }
 

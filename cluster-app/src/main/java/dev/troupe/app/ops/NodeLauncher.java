@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Starts the JVM of a node, in a session of its own where the system can. */
 public final class NodeLauncher {
@@ -119,12 +118,10 @@ public final class NodeLauncher {
     this.javaOptions = javaOptions;
   }
 
-  /** Starts a node whose configuration is written, and writes down its pid. */
-  public Process start(Place place) {
-    return start(place, javaOptions.orElse(DEFAULT_JAVA_OPTIONS));
-  }
-
-  /** The same, with a default heap that follows the machine and the cluster's size. */
+  /**
+   * Starts a node whose configuration is written, and writes down its pid. The default heap follows
+   * the machine and the cluster's size.
+   */
   Process start(Place place, ClusterFile cluster) {
     return start(place, javaOptions.orElseGet(() -> defaultOptions(place, cluster)));
   }
@@ -146,7 +143,6 @@ public final class NodeLauncher {
    *
    * @param args the number of nodes on this machine, the operator's options, and the command line
    */
-  @InternalApi
   public static void main(String[] args) {
     List<String> roles =
         Stream.of(args)

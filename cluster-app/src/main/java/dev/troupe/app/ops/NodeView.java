@@ -5,12 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One node as a client command sees it.
@@ -30,16 +27,14 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
   }
 
   /** Where it listens: by its own word, or else where nodes of its place do. */
-  public Map<NodePort, Integer> ports() {
-    Map<NodePort, Integer> ports = new EnumMap<>(place.ports());
-    JsonNode told =
-        status.<JsonNode>map(json -> json.path("ports")).orElse(MissingNode.getInstance());
-    ports.replaceAll((port, usual) -> told.path(port.key()).asInt(usual));
-    return ports;
+  public int port(String name) {
+    return status
+        .map(json -> json.path("ports").get(name))
+        .map(JsonNode::asInt)
+        .orElseGet(() -> place.port(name));
   }
 
-  /** The same by name, with all further ports that it tells of. */
-  @InternalApi
+  /** The same for all ports, by name. */
   public ObjectNode portsJson() {
     ObjectNode all = place.portsJson();
     status.ifPresent(json -> json.path("ports").forEachEntry(all::set));
@@ -75,9 +70,7 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
               ? "has not joined the cluster yet"
               : "is " + self + " in the cluster, not Up");
     }
-    if (services().isEmpty() && !ready()) {
-      return Optional.of("knows no leader"); // of an older version
-    }
+
     return problems().isEmpty()
         ? Optional.empty()
         : Optional.of("is not ready: " + String.join(", ", problems()));
@@ -125,12 +118,12 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return groups;
   }
 
-  /** Its build; unknown if it does not answer, or is of an earlier release. */
+  /** Its build; unknown if it does not answer. */
   BuildInfo build() {
     return BuildInfo.ofJson(status.orElse(MissingNode.getInstance()).path("build"));
   }
 
-  /** Its file systems; none if it does not answer, or is of an earlier release. */
+  /** Its file systems; none if it does not answer. */
   JsonNode disks() {
     return status.map(json -> json.get("disks")).orElseGet(JsonNodeFactory.instance::arrayNode);
   }

@@ -51,8 +51,7 @@ final class OtherNodes {
   }
 
   private static String address(String host, int port) {
-    boolean isBareIpv6 = host.contains(":") && !host.startsWith("[");
-    return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
+    return Ports.inAddress(host) + ":" + port;
   }
 
   /**

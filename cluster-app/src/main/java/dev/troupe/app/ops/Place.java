@@ -3,8 +3,7 @@ package dev.troupe.app.ops;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +12,7 @@ import java.util.Optional;
  *
  * @param name of the node; those that {@code up} makes are {@code n1} to {@code nN}
  * @param data the node's own folder
- * @param ports where it listens
+ * @param ports where it is known to listen, by the ports' names; see {@link #port}
  * @param host where it listens, but for HTTP, which is always on its machine's loopback
  * @param configFile what it is started with
  * @param remote present if the command reaches it from another machine; folder and file are then
@@ -22,7 +21,7 @@ import java.util.Optional;
 public record Place(
     String name,
     Path data,
-    Map<NodePort, Integer> ports,
+    Map<String, Integer> ports,
     String host,
     Path configFile,
     Optional<RemoteAccess> remote) {
@@ -33,42 +32,33 @@ public record Place(
   /** Part of the contract: node i listens at base + 10 i, and the next ports. */
   public static final int PORTS_A_NODE = 10;
 
-  /** Keeps the ports in the order of their kinds. */
   public Place {
-    ports = Collections.unmodifiableMap(new EnumMap<>(ports));
+    ports = Map.copyOf(ports);
   }
 
   /** A node whose HTTP port a command asks on loopback. */
-  public Place(String name, Path data, Map<NodePort, Integer> ports, String host, Path configFile) {
+  public Place(String name, Path data, Map<String, Integer> ports, String host, Path configFile) {
     this(name, data, ports, host, configFile, Optional.empty());
   }
 
   /** A node on loopback that is started as {@code up} does it. */
-  public Place(String name, Path data, Map<NodePort, Integer> ports) {
+  public Place(String name, Path data, Map<String, Integer> ports) {
     this(name, data, ports, LOOPBACK, data.resolve("node.conf"));
   }
 
   /** A node whose other ports are where they usually are, behind the cluster's port. */
   public Place(String name, Path data, int redis, int http, int cluster) {
-    this(name, data, usualPorts(redis, http, cluster));
-  }
-
-  private static Map<NodePort, Integer> usualPorts(int redis, int http, int cluster) {
-    Map<NodePort, Integer> ports =
-        new EnumMap<>(Map.of(NodePort.REDIS, redis, NodePort.HTTP, http));
-    for (NodePort port : NodePort.values()) {
-      ports.putIfAbsent(port, port.beside(cluster));
-    }
-    return ports;
+    this(name, data, Map.of("redis", redis, "http", http, "cluster", cluster));
   }
 
   /** The place of node {@code i}, counted from 1. */
   public static Place of(Path clusterData, int basePort, int i) {
-    Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
-    for (NodePort port : NodePort.values()) {
-      ports.put(port, port.declared().at(basePort, i));
-    }
-    return new Place("n" + i, clusterData.resolve("n" + i), ports);
+    return new Place(
+        "n" + i,
+        clusterData.resolve("n" + i),
+        DeclaredPort.REDIS.at(basePort, i),
+        DeclaredPort.HTTP.at(basePort, i),
+        DeclaredPort.CLUSTER.at(basePort, i));
   }
 
   /** The same node, in another folder. */
@@ -76,14 +66,27 @@ public record Place(
     return new Place(name, folder, ports);
   }
 
+  /** The number of a port: the known one, or else the usual one beside the cluster's. */
+  public int port(String port) {
+    return ports.containsKey(port) ? ports.get(port) : DeclaredPort.named(port).beside(cluster());
+  }
+
+  /** The same for all declared ports, in the order of their usual numbers. */
+  public Map<String, Integer> allPorts() {
+    Map<String, Integer> all = new LinkedHashMap<>();
+    DeclaredPort.all()
+        .forEach(it -> all.put(it.name(), ports.getOrDefault(it.name(), it.beside(cluster()))));
+    return all;
+  }
+
   /** Port of the Redis protocol. */
   public int redis() {
-    return ports.get(NodePort.REDIS);
+    return ports.get("redis");
   }
 
   /** Port of status and health. */
   public int http() {
-    return ports.get(NodePort.HTTP);
+    return ports.get("http");
   }
 
   /** The address of its page, for a browser on its machine. */
@@ -93,7 +96,7 @@ public record Place(
 
   /** Port of Pekko's remoting. */
   public int cluster() {
-    return ports.get(NodePort.CLUSTER);
+    return ports.get("cluster");
   }
 
   /** Which process the node is: see {@link PidFile}. */
@@ -118,22 +121,8 @@ public record Place(
 
   /** The ports by protocol name, as {@code status --json} shows them. */
   public ObjectNode portsJson() {
-    return portsJson(ports);
-  }
-
-  /** The same for any node. */
-  public static ObjectNode portsJson(int redis, int http, int cluster) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("redis", redis)
-        .put("http", http)
-        .put("cluster", cluster);
-  }
-
-  /** The ports of any node, by protocol name. */
-  public static ObjectNode portsJson(Map<NodePort, Integer> ports) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ports.forEach((port, number) -> json.put(port.key(), number));
+    allPorts().forEach(json::put);
     return json;
   }
 }

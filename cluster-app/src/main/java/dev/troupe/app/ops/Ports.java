@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Which ports are free. */
 public final class Ports {
@@ -49,14 +48,16 @@ public final class Ports {
    * @param host where the node's Redis and cluster ports listen; HTTP always does on loopback
    */
   public static Optional<String> firstTaken(String host, Place place) {
-    return place.ports().entrySet().stream()
-        .filter(port -> !port.getKey().moves())
-        .filter(port -> !isFree(port.getKey() == NodePort.HTTP ? HTTP_HOST : host, port.getValue()))
+    return DeclaredPort.FIXED.stream()
+        .filter(port -> place.ports().containsKey(port.name()))
+        .filter(
+            port ->
+                !isFree(port.equals(DeclaredPort.HTTP) ? HTTP_HOST : host, place.port(port.name())))
         .findFirst()
         .map(
             port ->
                 "port %s (troupe.node.ports.%s of %s) is in use by something else"
-                    .formatted(port.getValue(), port.getKey().key(), place.name()));
+                    .formatted(place.port(port.name()), port.name(), place.name()));
   }
 
   /**
@@ -87,7 +88,6 @@ public final class Ports {
   }
 
   /** A host as it stands before a port: an IPv6 address has brackets. */
-  @InternalApi
   public static String inAddress(String host) {
     return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
   }

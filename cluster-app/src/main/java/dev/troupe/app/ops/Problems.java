@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Says what is wrong with a cluster, what that means and what to do, for status and the page. */
-@InternalApi
 public final class Problems {
   private static final int MOST_NAMES = 10;
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A command's access to the nodes' admin ports.
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param files the administrator's certificate; empty for a user who has only a login
  * @param sockets of {@code tls}; Java reuses a connection only for the same factory
  */
-@InternalApi
 public record RemoteAccess(
     int port, Path ca, Optional<LaneSettings.Tls> files, SSLContext tls, SSLSocketFactory sockets) {
 

@@ -13,12 +13,10 @@ import dev.troupe.shards.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks about the store's groups: {@code POST /shards} with an object of {@code ask}, its arguments
@@ -26,11 +24,9 @@ import org.apache.pekko.annotation.InternalApi;
  * answers or the time is over.
  */
 public final class ShardsClient {
-  /** In the store's part of a node's status: its version can spread groups. */
-  @InternalApi public static final String SPREADING = "spreading";
 
-  /** Likewise: the store is spread. */
-  @InternalApi public static final String SPREAD = "spread";
+  /** In the store's part of a node's status: the store is spread. */
+  public static final String SPREAD = "spread";
 
   private static final Duration ONE_REQUEST = Duration.ofSeconds(15);
   private static final Duration POLL = Duration.ofMillis(200);
@@ -38,7 +34,6 @@ public final class ShardsClient {
   private final MembersClient http = new MembersClient();
   private final List<Place> places = new ArrayList<>();
   private final Duration limit;
-  private final List<String> older;
   private boolean spread;
 
   /** The limit is for each answer, and for each shard's arrival. */
@@ -47,14 +42,9 @@ public final class ShardsClient {
     List<NodeView> nodes = new StatusClient().ask(cluster);
     nodes.stream()
         .filter(node -> !node.groups().isEmpty())
-        .sorted(Comparator.comparing(node -> !tells(node, SPREADING)))
         .forEach(node -> places.add(node.place()));
-    older =
-        nodes.stream()
-            .filter(node -> tells(node, "sharding") && !tells(node, SPREADING))
-            .map(node -> node.place().name())
-            .toList();
-    spread = nodes.stream().anyMatch(node -> tells(node, SPREAD));
+    spread =
+        nodes.stream().anyMatch(node -> node.services().path("store").path(SPREAD).asBoolean());
     if (places.isEmpty()) {
       throw new CommandFailure(
           ExitCode.NOBODY,
@@ -62,30 +52,17 @@ public final class ShardsClient {
     }
   }
 
-  private static boolean tells(NodeView node, String flag) {
-    return node.services().path("store").path(flag).asBoolean();
-  }
-
   /** Empty unless the store is spread. */
-  @InternalApi
   public Optional<Hosting> hosting() {
     return spread ? Optional.of(ask(Hosting.class, "hosting", Map.of())) : Optional.empty();
   }
 
   /** Asks {@code spread} with {@code copies}. */
-  @InternalApi
   public void spread(int copies) {
-    if (!older.isEmpty()) { // they would not understand the request
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          "these nodes run a version without spread groups, so upgrade them first: "
-              + String.join(", ", older));
-    }
     spread = ask(Hosting.class, "spread", Map.of("copies", copies)).spread();
   }
 
   /** Shows the progress until no group has to move. */
-  @InternalApi
   public void awaitMoves(Screen screen) {
     long version = -1;
     long progressed = 0;
@@ -136,7 +113,6 @@ public final class ShardsClient {
   }
 
   /** The same among the first {@code most} names. */
-  @InternalApi
   public static List<String> freeNames(ShardConfiguration now, int count, int most) {
     return IntStream.rangeClosed(1, most)
         .mapToObj(Shards::group)

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks nodes how they stand, all of them at the same time. Where nobody listens is known at once. A
@@ -34,7 +33,6 @@ public final class StatusClient {
    * A thread for each open question. The JDK's asynchronous client would need none, but it sets up
    * TLS first, and its selector holds up the JVM's exit: together half a second of each command.
    */
-  @InternalApi
   public static final ExecutorService ASKING =
       Executors.newCachedThreadPool(new Daemons("troupe-status"));
 
@@ -59,7 +57,7 @@ public final class StatusClient {
         .orElse(here);
   }
 
-  /** What a node says of all nodes of its cluster; nothing if it does not answer, or is older. */
+  /** What a node says of all nodes of its cluster; nothing if it does not answer. */
   private Optional<JsonNode> askAll(Place place) {
     return NodeRoutes.get(place, "/nodes", FIRST_LIMIT.plus(LIMIT));
   }

@@ -3,7 +3,7 @@
  * Nothing here loads Pekko before a command needs the data port, so commands start quickly.
  *
  * <p>Begin at {@code LocalCluster} for the nodes of {@code troupe up}, and at {@code StatusClient}
- * for any cluster. Released types keep this package, whatever their subject. Their parts are in
- * {@code local} and {@code client}, and {@code admin} builds on them.
+ * for any cluster. Their parts are in {@code local} and {@code client}, and {@code admin} builds on
+ * them.
  */
 package dev.troupe.app.ops;

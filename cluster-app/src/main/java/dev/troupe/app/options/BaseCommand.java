@@ -2,12 +2,10 @@ package dev.troupe.app.options;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A command with its two streams. It returns its exit status. */
-@InternalApi
 public abstract class BaseCommand implements Callable<Integer> {
   @Spec protected CommandSpec spec;
 

@@ -2,13 +2,11 @@ package dev.troupe.app.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ExitCode;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** A command that asks a running cluster, and answers in sentences or in JSON. */
-@InternalApi
 public abstract class ClusterCommand extends BaseCommand {
   @Mixin protected LocalOptions options;
 

@@ -11,12 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Which cluster on this machine a command is for. */
-@InternalApi
 public final class ClusterOptions {
 
   public static final int DEFAULT_BASE_PORT = ClusterFile.USUAL_BASE_PORT;

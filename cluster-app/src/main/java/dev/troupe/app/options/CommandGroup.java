@@ -1,12 +1,10 @@
 package dev.troupe.app.options;
 
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that does nothing without one of its subcommands. */
-@InternalApi
 public abstract class CommandGroup implements Runnable {
   @Spec protected CommandSpec spec;
 

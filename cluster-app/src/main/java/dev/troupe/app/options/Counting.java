@@ -5,10 +5,8 @@ import dev.troupe.app.gfs.Progress;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Shows on standard error how far work of unknown length is. */
-@InternalApi
 public final class Counting implements AutoCloseable {
   private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 

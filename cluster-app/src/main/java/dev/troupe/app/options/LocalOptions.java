@@ -9,7 +9,6 @@ import dev.troupe.app.ops.StatusClient;
 import dev.troupe.net.LaneSettings;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -18,7 +17,6 @@ import picocli.CommandLine.ScopeType;
  * Which cluster a command is for: that of a folder or of ports, as {@code up} has made it, or that
  * of a node which runs alone on this machine.
  */
-@InternalApi
 public final class LocalOptions {
 
   private static final String LOOPBACK = "127\\.0\\.0\\.1|localhost";

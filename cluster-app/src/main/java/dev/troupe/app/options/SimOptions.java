@@ -12,11 +12,9 @@ import dev.troupe.testkit.sim.Simulation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Option;
 
 /** What all simulations have in common: which runs are played, and how. */
-@InternalApi
 public final class SimOptions {
 
   private static final long MAX_SEEDS = 1_000_000_000;

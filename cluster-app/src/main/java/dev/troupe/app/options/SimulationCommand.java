@@ -8,11 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 
 /** A subcommand of {@code troupe sim}. */
-@InternalApi
 public abstract class SimulationCommand extends BaseCommand {
   @Mixin protected SimOptions seeds;
 

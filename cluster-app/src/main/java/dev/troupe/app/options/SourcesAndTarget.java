@@ -1,12 +1,10 @@
 package dev.troupe.app.options;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /** What copies, moves or computes names its sources first, and last its target. */
-@InternalApi
 public final class SourcesAndTarget {
 
   private SourcesAndTarget() {}

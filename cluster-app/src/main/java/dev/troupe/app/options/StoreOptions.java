@@ -18,13 +18,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Which store a command speaks with; accepted before and after the command below {@code kv}. */
-@InternalApi
 public final class StoreOptions {
 
   private static final String PASSWORD = "TROUPE_PASSWORD";

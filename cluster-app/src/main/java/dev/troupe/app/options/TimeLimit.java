@@ -1,10 +1,8 @@
 package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The bounds of {@code --timeout}. */
-@InternalApi
 public final class TimeLimit {
 
   private static final int MOST = 3600;

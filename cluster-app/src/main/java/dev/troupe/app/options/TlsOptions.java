@@ -1,12 +1,10 @@
 package dev.troupe.app.options;
 
 import java.nio.file.Path;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Whether a command speaks TLS with a client port, and whom it trusts. */
-@InternalApi
 public final class TlsOptions {
   @Option(
       names = "--tls",

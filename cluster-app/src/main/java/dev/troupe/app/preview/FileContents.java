@@ -15,13 +15,12 @@ import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -33,9 +32,9 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** What the page shows of the content of files, and their downloads. Nothing here blocks. */
-@InternalApi
 public final class FileContents implements AutoCloseable {
   private static final int TEXT_BYTES = 32 << 10;
+  private static final int MAX_PARTS = 100;
   private static final Duration TABLE_LIMIT = Duration.ofSeconds(30);
 
   /** Each stream reads a few MiB ahead, into the node's heap. */
@@ -83,9 +82,30 @@ public final class FileContents implements AutoCloseable {
             entries ->
                 PreviewRules.isTable(entries)
                     ? withTable(nothing(), gfs, order)
-                    : PreviewRules.firstPart(entries)
-                        .map(part -> ofFile(gfs, part))
-                        .orElse(completedStage(nothing())));
+                    : ofParts(gfs, order, entries));
+  }
+
+  /** A job's output of text is one text, however many parts it has. */
+  private CompletionStage<ObjectNode> ofParts(Gfs gfs, Order order, List<FileStatus> entries) {
+    List<FileStatus> parts = PreviewRules.parts(entries);
+    if (parts.isEmpty()) {
+      return completedStage(nothing());
+    }
+    boolean unread = parts.size() > MAX_PARTS || entries.size() == ReaderProtocol.PAGE;
+    return firstBytes(Source.from(parts).take(MAX_PARTS).mapAsync(2, part -> firstBytes(gfs, part)))
+        .thenCompose(
+            first ->
+                BinaryFormat.nameOf(first.toArray()).isPresent()
+                    ? withTable(nothing(), gfs, order)
+                    : completedStage(withText(nothing(), first, unread)));
+  }
+
+  private static ObjectNode withText(ObjectNode json, ByteString first, boolean unread) {
+    byte[] bytes = first.take(TEXT_BYTES).toArray();
+    boolean more = unread || first.size() > TEXT_BYTES;
+    PreviewRules.text(bytes, !more)
+        .ifPresent(text -> json.put("text", text).put("bytes", bytes.length).put("more", more));
+    return json;
   }
 
   /** A file of CSV or JSON has its text too, which the page shows if it is no table after all. */
@@ -93,14 +113,8 @@ public final class FileContents implements AutoCloseable {
     return firstBytes(gfs, file)
         .thenCompose(
             first -> {
-              byte[] bytes = first.take(TEXT_BYTES).toArray();
-              boolean more = first.size() > TEXT_BYTES;
-              boolean binaryTable = BinaryFormat.nameOf(bytes).isPresent();
-              Optional<String> text =
-                  binaryTable ? Optional.empty() : PreviewRules.text(bytes, !more);
-              ObjectNode json = nothing().put("file", file.path());
-              text.ifPresent(
-                  it -> json.put("text", it).put("bytes", bytes.length).put("more", more));
+              boolean binaryTable = BinaryFormat.nameOf(first.toArray()).isPresent();
+              ObjectNode json = binaryTable ? nothing() : withText(nothing(), first, false);
               boolean isTable = binaryTable || PreviewRules.isNameOfTable(file.path());
               return isTable && file.kind() == FileKind.PLAIN && file.length() > 0
                   ? withTable(json, gfs, new Order(file.path(), false, ""))
@@ -114,7 +128,11 @@ public final class FileContents implements AutoCloseable {
     } else if (file.kind() == FileKind.PLAIN) {
       return gfs.readAt(file, 0, (int) Math.min(file.length(), TEXT_BYTES + 1));
     }
-    return counted(gfs.records(file.path()))
+    return firstBytes(counted(gfs.records(file.path())));
+  }
+
+  private CompletionStage<ByteString> firstBytes(Source<ByteString, ?> pieces) {
+    return pieces
         .scan(ByteString.emptyByteString(), ByteString::concat)
         .takeWhile(all -> all.size() <= TEXT_BYTES, true)
         .runWith(Sink.last(), system);

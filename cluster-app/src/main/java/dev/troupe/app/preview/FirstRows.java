@@ -8,13 +8,16 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.troupe.app.TextTable;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.ParameterCheck;
 import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.SourceFile;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.rows.TableHead;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,14 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns and first rows of a table in any file system, and their forms for a command.
  *
  * @param unreadFiles how many files come after those that were read
  */
-@InternalApi
 public record FirstRows(TableHead head, int unreadFiles) {
   /** The most rows that a command shows. */
   public static final int MOST = 10_000;
@@ -51,7 +52,9 @@ public record FirstRows(TableHead head, int unreadFiles) {
   static FirstRows read(
       LogSource source, String path, Map<String, String> parameters, int rows, int mostFiles)
       throws IOException {
+    ParameterCheck.checkNames(Convert.class, parameters);
     LoggedInput input = await(LoggedInput.listed(source, List.of(path), parameters));
+    ListingRules.checkComplete(input.listing(), parameters);
     TableHead head = new TableHead(List.of(), List.of());
     for (TableShape table : input.tables().values()) {
       head = head.followedBy(new TableHead(table.columns(), List.of()));

@@ -46,12 +46,12 @@ final class PreviewRules {
                         : isNameOfTable(entry.path()));
   }
 
-  /** The first file that has bytes, if the folder is a job's output of text. */
-  static Optional<FileStatus> firstPart(List<FileStatus> entries) {
+  /** The files that have bytes, if the folder is a job's output of text. */
+  static List<FileStatus> parts(List<FileStatus> entries) {
     List<FileStatus> visible = visible(entries);
     return visible.stream().allMatch(entry -> PART.matcher(name(entry.path())).matches())
-        ? visible.stream().filter(it -> it.kind() == FileKind.PLAIN && it.length() > 0).findFirst()
-        : Optional.empty();
+        ? visible.stream().filter(it -> it.kind() == FileKind.PLAIN && it.length() > 0).toList()
+        : List.of();
   }
 
   private static List<FileStatus> visible(List<FileStatus> entries) {

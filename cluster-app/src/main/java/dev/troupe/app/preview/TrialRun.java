@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A run that only shows its result. It wraps a job or a chain, reads the first rows from the last
  * step's folder, and commits nothing. So it needs no right to write, and all its files go with the
  * chain's folder.
  */
-@InternalApi
 public final class TrialRun implements Chain {
   /** Of the first lines of a text, together. */
   private static final int TEXT_BYTES = 1 << 20;

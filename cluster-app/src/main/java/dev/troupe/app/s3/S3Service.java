@@ -2,8 +2,8 @@ package dev.troupe.app.s3;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.Once;
 import dev.troupe.cluster.PortBinding;
@@ -14,12 +14,10 @@ import dev.troupe.gfs.s3.S3Settings;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An S3 port to the files of GFS on each node that has the role. Users need their rights to GFS.
  */
-@InternalApi
 @ServiceSpec(
     role = "s3",
     onDemand = "objects in GFS",
@@ -29,7 +27,7 @@ import org.apache.pekko.annotation.InternalApi;
     settings = "s3",
     ports = @ServiceSpec.Port(name = "s3", number = 17413, section = S3Settings.SECTION),
     rights = ServiceSpec.Rights.NONE)
-public final class S3Service implements DeclaredService {
+public final class S3Service implements NodeService {
 
   /** With {@code tls} the data port keeps local accounts from the files, and so must this one. */
   @Override

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes the folders of a cluster's machines. The authority's folder has all that later commands
@@ -31,7 +30,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param top gets one folder for each node, and the administrator's
  * @param life of the certificates that are issued
  */
-@InternalApi
 public record ClusterFolders(Path top, Path authority, Duration life) {
   public static final String ADMIN = "admin";
 

@@ -21,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.TLS;
 import org.bouncycastle.util.IPAddress;
 
@@ -32,7 +31,6 @@ import org.bouncycastle.util.IPAddress;
  * @param with the roles beside the usual ones
  * @param data the nodes' folder on their machines; "" for one beside the settings
  */
-@InternalApi
 public record ClusterPlan(
     SortedMap<String, String> voters, List<String> with, int basePort, String data) {
 

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes the folder of a voter's successor. The plan changes only when the cluster has, so a wrong
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param old the voter's name
  */
-@InternalApi
 public record Successors(ClusterFolders folders, String old, String host) {
 
   /**

@@ -19,14 +19,12 @@ import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Loads the classes that the admin port and data connections need for TLS, for the archive. */
-@InternalApi
 public final class TlsWarmUp {
   private static final String HOST = "127.0.0.1";
 

@@ -2,7 +2,6 @@ package dev.troupe.app.sim;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
-import dev.troupe.raft.RaftSimulation;
 import dev.troupe.testkit.sim.Coverage;
 import dev.troupe.testkit.sim.SimReport;
 import dev.troupe.testkit.sim.Simulation;
@@ -42,9 +41,6 @@ public final class SeedRuns<C extends Coverage<C>> {
   /** Plays runs of a Raft group. */
   @SuppressWarnings(
       "unchecked") // All reports come from this simulation, and none leaves the class.
-  public SeedRuns(RaftSimulation simulation, SeedRange seeds, Screen screen) {
-    this((Simulation<? extends SimReport<C>>) (Simulation<?>) simulation, seeds, screen);
-  }
 
   /**
    * Plays them.

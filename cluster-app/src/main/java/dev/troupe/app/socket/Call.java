@@ -6,14 +6,12 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One call of an interface's method, which a node or the command itself carries out.
  *
  * @param ticket a random number by which a repeated change is recognised, or {@link #NO_TICKET}
  */
-@InternalApi
 public record Call(Method method, List<Object> arguments, long ticket) {
 
   /** For a call that does no harm when it runs twice. */

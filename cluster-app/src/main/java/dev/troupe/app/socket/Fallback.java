@@ -6,10 +6,8 @@ import dev.troupe.app.ops.Waits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a command's own connection over the data lane when it is first needed. */
-@InternalApi
 public final class Fallback<T> {
 
   /** Long enough for a node that starts again. */

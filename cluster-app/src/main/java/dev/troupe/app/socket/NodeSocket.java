@@ -31,7 +31,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,7 +40,6 @@ import org.slf4j.LoggerFactory;
  * <p>It is only a short cut: whatever goes wrong, the connection ends, and the command asks again
  * over the data lane.
  */
-@InternalApi
 public final class NodeSocket implements AutoCloseable {
 
   private static final long HEARTBEAT_MILLIS = 50;

@@ -12,17 +12,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Calls a {@link NodeSocket} until that first fails. Calls block, and those of several threads each
  * take a connection.
  */
-@InternalApi
 public final class SocketClient implements AutoCloseable {
 
   /** How long a command waits for the first heartbeat, and for each answer. */
-  @InternalApi
   public record Limits(Duration greeting, Duration answer) {}
 
   /** A node that takes longer may be frozen or cut off. */

@@ -7,10 +7,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Whether the masters are pinned to one node. A node and the commands that start it must agree. */
-@InternalApi
 public final class Pinning {
   /** By role, the setting that pins its master. */
   public static final Map<String, String> SETTINGS =

@@ -4,14 +4,12 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Declares a service on its {@code NodeService} class. The launcher and the commands read it
  * without loading the system. Classes are given by name, because their packages depend on the
  * service's.
  */
-@InternalApi
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface ServiceSpec {
@@ -80,7 +78,6 @@ public @interface ServiceSpec {
   Rights rights() default Rights.WRITE;
 
   /** The rights that a service's ports and routes check; each includes those before it. */
-  @InternalApi
   enum Rights {
     NONE,
     WRITE,
@@ -88,7 +85,6 @@ public @interface ServiceSpec {
   }
 
   /** A client port. */
-  @InternalApi
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @interface Port {
@@ -103,7 +99,6 @@ public @interface ServiceSpec {
   }
 
   /** A service's part of a backup. */
-  @InternalApi
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @interface Backup {

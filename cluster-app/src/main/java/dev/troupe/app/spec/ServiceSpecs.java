@@ -8,10 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Finds the {@link ServiceSpec}s of the class path, in the order in which the services start. */
-@InternalApi
 public final class ServiceSpecs {
   private static final String LIST = "META-INF/services/dev.troupe.app.node.NodeService";
   private static final ClassLoader LOADER = ServiceSpecs.class.getClassLoader();

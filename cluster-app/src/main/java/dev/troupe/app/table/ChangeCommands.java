@@ -12,12 +12,11 @@ import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.upkeep.TableChange;
 import dev.troupe.mapreduce.upkeep.Tables;
+import dev.troupe.mapreduce.where.Comparison;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,15 +71,8 @@ final class ChangeCommands {
       CompletableFuture<Boolean> ended = new CompletableFuture<>();
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> stop(command, ended), "troupe-table-stop"));
-      try (JobLoader loader =
-          JobLoader.of(List.of())
-              .warningsTo(text -> err.append("warning: " + text + "\n").flush())) {
-        JobSubmission.Watch watch =
-            step -> {
-              JobStatus last = new JobWatch(client, err).untilEnd(step);
-              InputWarnings.of(last.counters()).forEach(loader::warnOnce);
-              return last;
-            };
+      try (JobLoader loader = JobLoader.of(List.of())) {
+        JobSubmission.Watch watch = new JobWatch(client, err)::untilEnd;
         JobStatus last =
             new JobStart(client)
                 .run(
@@ -116,7 +108,7 @@ final class ChangeCommands {
   @Command(
       name = "delete",
       description =
-          "Deletes the rows that have given values. It rewrites only the files with such rows.",
+          "Deletes the rows that pass conditions. It rewrites only the files with such rows.",
       footer = {"", "Example: troupe table delete /sales --where customer=17 --where customer=42"})
   static final class Delete extends Change {
     @Parameters(paramLabel = "TABLE", description = "Its folder.")
@@ -125,9 +117,9 @@ final class ChangeCommands {
     @Option(
         names = "--where",
         required = true,
-        paramLabel = "COLUMN=VALUE",
+        paramLabel = "CONDITION",
         description =
-            "A row goes if each named column has one of the values that are given for it.")
+            "Such as day=2026-12-01, 'day<2026-01-01' (also <=, >, >=, !=) or 'day is [not] null'. A row goes if each named column has one of its values, or lies within all its bounds.")
     private List<String> conditions;
 
     @Option(names = "--dry-run", description = "Count the rows, and delete nothing.")
@@ -135,17 +127,13 @@ final class ChangeCommands {
 
     @Override
     void work(JobClient client, Tables tables) throws IOException, InterruptedException {
-      Map<String, List<String>> values = new LinkedHashMap<>();
       for (String condition : conditions) {
-        String[] parts = condition.split("=", 2);
-        if (parts.length < 2) {
-          throw CommandFailure.usage(
-              "--where takes COLUMN=VALUE, as in customer=17, not '" + condition + "'");
+        if (!Comparison.isOne(condition)) {
+          throw CommandFailure.usage(Comparison.usage(condition));
         }
-        values.computeIfAbsent(parts[0], column -> new ArrayList<>()).add(parts[1]);
       }
       TableState table = tables.open(client.resolve(path));
-      TableChange change = TableChange.delete(tables.files(), table, values, dryRun);
+      TableChange change = TableChange.delete(tables.files(), table, conditions, dryRun);
       String version = run(client, table, Optional.of(change));
       result.put("dryRun", dryRun);
       say(

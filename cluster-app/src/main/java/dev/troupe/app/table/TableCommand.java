@@ -3,7 +3,6 @@ package dev.troupe.app.table;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,7 +20,6 @@ import picocli.CommandLine.Mixin;
       ChangeCommands.Compact.class,
       VersionCommands.Vacuum.class,
     })
-@InternalApi
 public final class TableCommand extends CommandGroup {
   @Mixin private final LocalOptions cluster = new LocalOptions();
 

@@ -29,12 +29,14 @@ import picocli.CommandLine.Parameters;
 final class VersionCommands {
   private VersionCommands() {}
 
-  /** Gives the work a folder of its own. */
-  private static <T> T inFolder(JobClient client, String name, Function<String, T> work) {
+  /** Gives the work a folder of its own, and an entry among the jobs. */
+  private static <T> T inFolder(
+      JobClient client, String name, String table, Function<String, T> work)
+      throws InterruptedException {
     JobStart start = new JobStart(client);
     String folder = start.newFolder(name);
     try {
-      return work.apply(folder);
+      return start.change(name, table, () -> work.apply(folder));
     } finally {
       // A failure here must not hide the result, and the registry sweeps what is left.
       Tables.await(start.files().delete(folder).exceptionally(failure -> null));
@@ -115,7 +117,7 @@ final class VersionCommands {
     private String time;
 
     @Override
-    void work(JobClient client, Tables tables) {
+    void work(JobClient client, Tables tables) throws InterruptedException {
       if ((version == null) == (time == null) || (version != null && version < 0)) {
         throw CommandFailure.usage(
             "give either --to-version with a number from 0 on, or --to-time");
@@ -124,7 +126,8 @@ final class VersionCommands {
       TableLog log = tables.requiredLog(table);
       long old = version != null ? version : log.versionAt(tables.files(), table, instant());
       TableLog.Restored done =
-          inFolder(client, "restore", folder -> log.restore(tables.files(), table, old, folder));
+          inFolder(
+              client, "Restore", table, folder -> log.restore(tables.files(), table, old, folder));
       result
           .put("table", table)
           .put("restored", old)
@@ -177,7 +180,7 @@ final class VersionCommands {
     private boolean force;
 
     @Override
-    void work(JobClient client, Tables tables) {
+    void work(JobClient client, Tables tables) throws InterruptedException {
       TableLog.Retention retention =
           new TableLog.Retention(
               Optional.ofNullable(retain).map(Vacuum::period), force, dryRun, Instant.now());
@@ -186,16 +189,12 @@ final class VersionCommands {
       if (log.isEmpty()) {
         tables.open(table); // refuses a part of another table
       }
-      TableLog.Vacuumed gone =
-          log.map(
-                  it ->
-                      dryRun
-                          ? it.vacuum(tables.files(), table, retention, "")
-                          : inFolder(
-                              client,
-                              "vacuum",
-                              folder -> it.vacuum(tables.files(), table, retention, folder)))
-              .orElse(new TableLog.Vacuumed(List.of(), List.of(), Optional.empty()));
+      TableLog.Vacuumed gone = new TableLog.Vacuumed(List.of(), List.of(), Optional.empty());
+      if (log.isPresent()) {
+        Function<String, TableLog.Vacuumed> vacuum =
+            folder -> log.get().vacuum(tables.files(), table, retention, folder);
+        gone = dryRun ? vacuum.apply("") : inFolder(client, "Vacuum", table, vacuum);
+      }
       List<FileTree.Entry> all = Stream.concat(gone.data().stream(), gone.log().stream()).toList();
       long bytes = all.stream().mapToLong(FileTree.Entry::length).sum();
       result

@@ -4,10 +4,8 @@ import dev.troupe.tx.HostedCoordinator.Backlog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The meters of the role {@code tx}. */
-@InternalApi
 public final class TxGauges {
   private TxGauges() {}
 

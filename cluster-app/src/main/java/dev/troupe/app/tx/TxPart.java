@@ -14,8 +14,7 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * What a node with the role shows of it. It asks the coordinator itself, because a node of an older
- * version may have the masters without it.
+ * What a node with the role shows of it. It asks the coordinator, which may run on another node.
  */
 final class TxPart implements NodeService.Running {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(1);

@@ -1,17 +1,15 @@
 package dev.troupe.app.tx;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.tx.TxSettings;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A coordinator of two-phase commit, for applications outside the cluster. */
-@InternalApi
 @ServiceSpec(
     role = TxService.ROLE,
     onDemand = "a coordinator for applications",
@@ -21,7 +19,7 @@ import org.apache.pekko.annotation.InternalApi;
     commands = "dev.troupe.app.tx.cli.TxCommand",
     simulations = "dev.troupe.app.tx.cli.SimTxCommand",
     withoutBackup = "the coordinator's decisions are in no backup")
-public final class TxService implements DeclaredService {
+public final class TxService implements NodeService {
   static final String ROLE = "tx";
 
   /** Twice in the coordinator's trees, and once in a snapshot that is being written. */

@@ -10,7 +10,6 @@ import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
-import dev.troupe.raft.version.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,12 +24,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a node's actor for the users, and reads and changes the list through it. */
-@InternalApi
 public final class ClusterUsers {
   /** Why a node serves no client, and the remedy. */
   public static final String UNKNOWN =
@@ -181,36 +178,9 @@ public final class ClusterUsers {
       return commit(change, nodes, by);
     }
     return read(UserChanger.UNCHANGED)
-        .thenCompose(list -> commit(checked(list, change, id), nodes, by));
-  }
-
-  private UserChange checked(UserList list, UserChange given, Optional<String> id) {
-    if (given.kind() == UserChange.Kind.RESTORE && given.basis() == 0) {
-      requireOnlyNew(list, given);
-    }
-    Optional<String> refusal = ClusterVersion.get(system).refusal(6, "telling the two users apart");
-    boolean allKeepTags = refusal.isEmpty();
-    UserChange change = IdRules.withIds(list, given, id, new SecureRandom().nextInt(), allKeepTags);
-    for (User user : change.users()) {
-      if (!allKeepTags && !user.tag().isEmpty()) {
-        UserRules.decide(list, change, list.id()); // that the user exists is the better answer
-        throw new TooFewNodes(
-            "the name %s was used before, and %s%s"
-                .formatted(user.name(), refusal.get(), UserChanger.UNCHANGED));
-      }
-    }
-    return change;
-  }
-
-  /** The command of release 0.4 sends all users of its backup. */
-  private static void requireOnlyNew(UserList list, UserChange change) {
-    UserState saved = new UserState(change.users(), change.ofBackup());
-    for (RestoreRules.Step step : RestoreRules.decide(list.state(), saved)) {
-      if (step.live().isEmpty() && step.verdict() != RestoreRules.Verdict.ADD) {
-        throw new IllegalStateException(
-            step.name() + " may have been removed; restore with the nodes' version of troupe");
-      }
-    }
+        .thenCompose(
+            list ->
+                commit(IdRules.withIds(list, change, id, new SecureRandom().nextInt()), nodes, by));
   }
 
   private CompletionStage<Changed> commit(UserChange change, Nodes nodes, Origin by) {

@@ -4,10 +4,8 @@ import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A user's name and secret, as a client has them. */
-@InternalApi
 public record Credential(String name, String secret) {
   /** With a new secret. */
   public static Credential draw(String name) {

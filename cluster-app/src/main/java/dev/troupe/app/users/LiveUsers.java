@@ -1,7 +1,6 @@
 package dev.troupe.app.users;
 
 import java.time.Instant;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A voter's answer about the users of its cluster.
@@ -10,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param seedSecond when {@code init} drew the users' secrets, in seconds since 1970; 0 unless the
  *     list is still that of the seed file
  */
-@InternalApi
 public record LiveUsers(long id, UserState state, long seedSecond) {
   /** Whether the list is that of a seed file which existed at that time. */
   public boolean wasSeedAt(Instant time) {

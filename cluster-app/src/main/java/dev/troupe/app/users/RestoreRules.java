@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides what becomes of each user when a backup meets a cluster. Either may be the later one: a
  * cluster that has started anew from its seed file is older than its backup.
  */
-@InternalApi
 public final class RestoreRules {
   /** A restore's action on one name. */
   public enum Verdict {

@@ -1,5 +1,6 @@
 package dev.troupe.app.users;
 
+import dev.troupe.app.migration.UserFiles;
 import dev.troupe.journal.Disk;
 import dev.troupe.net.users.User;
 import java.io.IOException;
@@ -67,8 +68,7 @@ final class SeedFile {
     Path reading = Path.of(name);
     try {
       SeedFile seed = new SeedFile(reading, folder, data, UserList.seed(Files.readString(reading)));
-      // Release 0.5 wrote beside the seed.
-      for (Path noted : List.of(seed.changesFile, Path.of(name + ".changes"))) {
+      for (Path noted : List.of(seed.changesFile, UserFiles.changesBeside(seed.file))) {
         reading = noted;
         if (Files.exists(noted)) {
           Changes changes = UserJson.read(Files.readString(noted), Changes.class);

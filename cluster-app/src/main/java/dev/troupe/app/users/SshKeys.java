@@ -9,10 +9,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads files of public SSH keys. */
-@InternalApi
 public final class SshKeys {
   private static final Pattern KEY =
       Pattern.compile(

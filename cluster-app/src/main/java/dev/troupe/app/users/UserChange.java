@@ -3,16 +3,14 @@ package dev.troupe.app.users;
 import dev.troupe.kryo.Growing;
 import dev.troupe.net.users.User;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A command's request to change the list. Its secrets are hashed already.
  *
  * @param users with those parts filled in that the kind needs
  * @param ofBackup what a restore adds to the cluster's record
- * @param basis the id of the list by which a restore has decided; 0 from release 0.4
+ * @param basis the id of the list by which a restore has decided
  */
-@InternalApi
 @Growing
 public record UserChange(Kind kind, List<User> users, Withdrawals ofBackup, long basis) {
   /** The effect on the users. The log stores the position, so append new kinds. */
@@ -27,10 +25,7 @@ public record UserChange(Kind kind, List<User> users, Withdrawals ofBackup, long
     REMOVE_AND_OPEN,
     /** Adds those whose names are free. */
     RESTORE,
-    /**
-     * A restore that also replaces users, and removes those given without a secret. Release 0.4
-     * cannot read it.
-     */
+    /** A restore that also replaces users, and removes those given without a secret. */
     REPLACE;
 
     boolean isOfRestore() {

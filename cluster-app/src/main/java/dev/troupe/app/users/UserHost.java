@@ -5,10 +5,8 @@ import dev.troupe.raft.typed.RaftRef;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A node as its actor for the users sees it. Nodes are named by their addresses. */
-@InternalApi
 public interface UserHost {
   String self();
 
@@ -17,7 +15,7 @@ public interface UserHost {
   /** Whether the first user may have been added without this node. */
   boolean mayHaveBeenLeftOut();
 
-  /** Whether a release without users created its journal, so that no copy can have been lost. */
+  /** Whether its journal is older than any user, so that no copy can have been lost. */
   boolean predatesUsers();
 
   /** The nodes that it asks. A voter is among them itself. */

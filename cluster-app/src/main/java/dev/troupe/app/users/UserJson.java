@@ -16,7 +16,7 @@ final class UserJson {
     }
   }
 
-  /** A later release may add fields. The parser's own message would quote hashes. */
+  /** Unknown fields are skipped. The parser's own message would quote hashes. */
   static <T> T read(String json, Class<T> type) {
     try {
       T value =

@@ -12,8 +12,8 @@ import java.util.List;
  * @param id tells it from all other states. It is drawn, because a counter would repeat itself
  *     after the loss of a majority
  * @param open nobody need log in
- * @param withdrawals no decision of the group may depend on them, except between seeds, because a
- *     member of format 4 drops them
+ * @param withdrawals no decision of the group may depend on them, except between seeds, because
+ *     members that began from a list without them differ in them
  */
 @Growing
 record UserList(long id, List<User> users, boolean open, Withdrawals withdrawals)
@@ -30,7 +30,7 @@ record UserList(long id, List<User> users, boolean open, Withdrawals withdrawals
   private static final long END_OF_SEED_IDS = FIRST_DRAWN_ID + (1L << Integer.SIZE);
 
   UserList {
-    if (withdrawals == null) { // stored by release 0.4
+    if (withdrawals == null) { // stored without a record
       withdrawals = id < END_OF_SEED_IDS ? Withdrawals.NONE : Withdrawals.UNKNOWN;
     }
     users = users.stream().sorted(Comparator.comparing(User::name)).toList();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides the next list. A refusal is an {@link IllegalStateException}. The group's log is replayed
- * by these rules, so later releases must keep their results.
+ * by these rules, so their results must never change.
  */
 final class UserRules {
   /** The whole list travels in one message. */

@@ -4,10 +4,8 @@ import dev.troupe.net.users.User;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The users of a cluster or of a backup, with what it knows to have been withdrawn. */
-@InternalApi
 public record UserState(List<User> users, Withdrawals withdrawals) {
   public UserState {
     users = List.copyOf(users);

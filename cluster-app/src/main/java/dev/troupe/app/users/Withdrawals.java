@@ -9,16 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The record of the changes that have removed a user, ended a secret, or replaced rights or keys.
  * Of two lists of users, the one whose record includes the other's is the later.
  *
- * @param complete false if release 0.4 may have made changes, or old ones have been dropped
+ * @param complete false if changes may have been made without a record, or old ones have been
+ *     dropped
  * @param entries the oldest first
  */
-@InternalApi
 @Growing
 public record Withdrawals(boolean complete, List<Entry> entries) {
   public static final Withdrawals NONE = new Withdrawals(true, List.of());

@@ -1,12 +1,12 @@
 package dev.troupe.app.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.LongCalls;
 import dev.troupe.app.node.http.LongCalls.Call;
 import dev.troupe.app.ops.Json;
+import dev.troupe.cluster.Directory;
 import dev.troupe.net.users.Login;
 import dev.troupe.vmft.GuestLog;
 import dev.troupe.vmft.GuestSpec;
@@ -31,7 +31,7 @@ final class GuestCalls implements AutoCloseable {
   private static final String USUAL_SECONDS = "300";
 
   private final Guests guests;
-  private final ClusterDirectory cluster;
+  private final Directory cluster;
   private final long mostProgramBytes;
   private final LongCalls calls;
 
@@ -125,8 +125,7 @@ final class GuestCalls implements AutoCloseable {
 
   /** With its gateways open, and with a backup if there is a node for one. */
   private boolean runs(GuestStatus guest) {
-    long nodes =
-        cluster.playing(VmNode.ROLE).stream().filter(ClusterDirectory.Node::reachable).count();
+    long nodes = cluster.playing(VmNode.ROLE).stream().filter(Directory.Node::reachable).count();
     // The arbiter may know of a new node before this one does.
     boolean isOnlyNode = nodes <= 1 && guest.gateways().size() <= 1 && guest.backup().isEmpty();
     return (isOnlyNode ? guest.isServing() : guest.isReady()) && guest.gateways().size() >= nodes;

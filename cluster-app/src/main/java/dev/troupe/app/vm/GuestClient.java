@@ -16,14 +16,12 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A command's side of the routes below {@code /vm}.
  *
  * @param limit for a change to have its effect
  */
-@InternalApi
 public record GuestClient(ServiceClient service, Screen screen, Duration limit) {
 
   /** For any of these nodes that has the role. */

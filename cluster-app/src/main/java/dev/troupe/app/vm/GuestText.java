@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The answers of {@link GuestClient}, for people. */
-@InternalApi
 public final class GuestText {
   private GuestText() {}
 

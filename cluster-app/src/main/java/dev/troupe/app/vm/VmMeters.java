@@ -7,10 +7,8 @@ import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The meters of all guests, so that one without a living primary is not simply missing. */
-@InternalApi
 public final class VmMeters {
   private record Meter(MultiGauge rows, ToDoubleFunction<GuestStatus> read) {}
 

@@ -3,14 +3,14 @@ package dev.troupe.app.vm;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.HugeMethods;
-import dev.troupe.app.node.ClusterDirectory;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.vmft.GuestHandover;
 import dev.troupe.vmft.Guests;
@@ -19,10 +19,8 @@ import dev.troupe.vmft.VmSettings;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** VMware FT: copies of guests, and a gateway to all guests, on each node that has the role. */
-@InternalApi
 @ServiceSpec(
     role = VmNode.ROLE,
     onDemand = "guests",
@@ -34,7 +32,7 @@ import org.apache.pekko.annotation.InternalApi;
     commands = "dev.troupe.app.vm.cli.VmCommand",
     simulations = "dev.troupe.app.vm.cli.SimVmCommand",
     withoutBackup = "its guests are in no backup")
-public final class VmService implements DeclaredService {
+public final class VmService implements NodeService {
   static final int HEAP_MEGABYTES = 768;
   private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
 
@@ -79,10 +77,9 @@ public final class VmService implements DeclaredService {
             .anyMatch(it -> it.place().name().equals(leaving) && it.reachable());
     boolean lives =
         Optional.ofNullable(here.cluster().nodes().get(leaving))
-            .filter(ClusterDirectory.Node::reachable)
+            .filter(Directory.Node::reachable)
             .isPresent();
     return new GuestHandover(guests, node -> answers || lives)
-        .retire(leaving, cluster.isAloneWith(name(), leaving))
-        .thenApply(Handover::of);
+        .retire(leaving, cluster.isAloneWith(name(), leaving));
   }
 }

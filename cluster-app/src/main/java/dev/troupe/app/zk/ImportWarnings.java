@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What clients could not do with imported znodes, unless somebody changes a setting. */
-@InternalApi
 public final class ImportWarnings {
   private static final int MAX_LISTED = 20;
 

@@ -93,12 +93,7 @@ public final class TreeImport {
                 session.exists(path).thenApply(stat -> stat.isPresent()), Code.NOAUTH, true));
   }
 
-  public static LeftOut copy(ZkConnection source, Plan plan, OutputStream out, Screen screen)
-      throws IOException {
-    return copy(source, plan, out, screen, new ImportWarnings(Long.MAX_VALUE, Long.MAX_VALUE));
-  }
-
-  /** The same, and shows each copied znode to {@code warnings}. */
+  /** Writes the plan's znodes as a backup, and shows each to {@code warnings}. */
   public static LeftOut copy(
       ZkConnection source, Plan plan, OutputStream out, Screen screen, ImportWarnings warnings)
       throws IOException {

@@ -9,7 +9,6 @@ import dev.troupe.zookeeper.client.ZooKeeperClient;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import dev.troupe.zookeeper.client.ZooKeeperSession;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -77,16 +76,6 @@ public final class ZkConnection implements AutoCloseable {
       connection.close();
       throw e;
     }
-  }
-
-  /** The same with a user of the scheme digest, or with none. */
-  public static ZkConnection open(
-      String servers,
-      ZkTransport transport,
-      Optional<String> auth,
-      Duration limit,
-      Supplier<CommandFailure> unreachable) {
-    return open(servers, transport, new ZkLogin("--", auth, false), limit, unreachable);
   }
 
   private static void failIfHopeless(

@@ -7,13 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
 
 /** How a command proves its USER:PASSWORD, if it has one: by the scheme digest, or by SASL. */
-@InternalApi
 public final class ZkLogin {
   private static final AtomicInteger SECTIONS = new AtomicInteger();
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
@@ -79,7 +78,7 @@ public final class ZkNodes {
 
   /** A port that listens at all addresses is reached on loopback. */
   private static String address(NodeView node) {
-    int port = node.ports().get(NodePort.ZOOKEEPER);
+    int port = node.port("zookeeper");
     if (node.place().remote().isPresent()) {
       return Ports.inAddress(node.place().host()) + ":" + port;
     }

@@ -7,7 +7,7 @@ import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.ZooKeeperMember;
@@ -41,7 +41,12 @@ final class ZooKeeperPart implements NodeService.Running {
   ZooKeeperPart(NodeContext node) throws IOException {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Consumer<ChannelPipeline> tls = node.clientTls("ZooKeeper");
-    group = new RoleGroup(node.system(), node.settings(), node.cluster(), RoleVoters.ZOOKEEPER);
+    group =
+        new RoleGroup(
+            node.system(),
+            node.settings(),
+            node.cluster(),
+            new RoleVoters(ZooKeeperNode.ROLE, ZooKeeperNode.ROLE));
     ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start);
     member = own.member();
     // The tree stays below its limit, as the write that would pass it is refused.
@@ -53,7 +58,7 @@ final class ZooKeeperPart implements NodeService.Running {
       port = own.listen(host, number, tls);
     } catch (IOException e) {
       group.close();
-      throw NodePort.ZOOKEEPER.cannotListen(number, e);
+      throw DeclaredPort.named("zookeeper").cannotListen(number, e);
     }
     routes = new CommandRoutes(node.system(), member, own.admin());
     tree = TreeRoutes.of(node.system(), Optional.of(member));
@@ -69,7 +74,10 @@ final class ZooKeeperPart implements NodeService.Running {
             "this node has no vote in ZooKeeper's group",
             "no leader known of ZooKeeper's group");
     status.details().put("address", Member.withPort(host, port.port()));
-    status.details().put("maxRequestBytes", member.maxRequestBytes()).put("longWrites", true);
+    status
+        .details()
+        .put("maxRequestBytes", member.settings().maxRequestBytes())
+        .put("longWrites", true);
     return member
         .report(ServerReport.Detail.SUMS, limit)
         .handle(

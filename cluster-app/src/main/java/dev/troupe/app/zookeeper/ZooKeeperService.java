@@ -1,8 +1,8 @@
 package dev.troupe.app.zookeeper;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
@@ -24,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
             by = "dev.troupe.app.backup.services.TreeBackup",
             file = "zookeeper.gz",
             things = "znodes"))
-public final class ZooKeeperService implements DeclaredService {
+public final class ZooKeeperService implements NodeService {
   /** Its role. */
   public static final String NAME = ZooKeeperNode.ROLE;
 

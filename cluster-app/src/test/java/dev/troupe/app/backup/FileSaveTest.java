@@ -129,7 +129,7 @@ class FileSaveTest {
 
   @Test
   void recordsOfAnotherVersionAreAnotherPieceAndPlainPiecesKeepTheirNames() {
-    FileChunk chunk = new FileChunk(0, 0, 7, List.of(), "a1");
+    FileChunk chunk = new FileChunk(0, 0, 7, List.of(), "a1", 0);
     assertThat(GfsBackup.pieceName(chunk, List.of(1L)))
         .isNotEqualTo(GfsBackup.pieceName(chunk, List.of(2L)));
     assertThat(GfsBackup.pieceName(chunk, List.of())).isEqualTo(Pieces.name("a1 7"));

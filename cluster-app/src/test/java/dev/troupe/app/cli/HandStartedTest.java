@@ -101,7 +101,7 @@ class HandStartedTest {
     Place again = remembered.places().get(1);
     assertThat(again.configFile()).isEqualTo(folder.resolve("n4.conf"));
     assertThat(again.data()).isEqualTo(n4.place().data());
-    assertThat(again.ports()).isEqualTo(n4.place().ports());
+    assertThat(again.allPorts()).isEqualTo(n4.place().allPorts());
   }
 
   @Test

@@ -178,12 +178,4 @@ class MembersRequestTest {
     assertThat(members("remove n2 --timeout=1", moving(5), NO_LEADER)).isEqualTo(ExitCode.FAILED);
     assertThat(err.toString()).contains("nobody leads", "--cancel");
   }
-
-  @Test
-  void aNodeThatWouldMoveNothingIsNotAskedToRemove() {
-    String old = "400 {\"error\": \"change must be add, remove or transfer\"}";
-    assertThat(members("remove n2", old, DONE)).isEqualTo(ExitCode.FAILED);
-    assertThat(asked).containsExactly("retire");
-    assertThat(err.toString()).contains("n1 runs an earlier version");
-  }
 }

@@ -82,12 +82,4 @@ class GfsPatternsTest {
     assertThat(glob.expandOr("/{e,f}", true)).isEmpty();
     assertThatThrownBy(() -> glob.expandOr("/[z-a]", true)).hasMessageContaining("no pattern");
   }
-
-  @Test
-  void aJobKeepsAPatternThatSkipsNamesOrMayCoverAFileTwice() {
-    assertThat(glob.forJob("/*/x")).containsExactly("/a/x", "/d/x");
-    assertThat(glob.forJob("/a/*")).containsExactly("/a/*");
-    assertThat(glob.forJob("/**/*")).containsExactly("/**/*");
-    assertThatThrownBy(() -> glob.forJob("/d/q*")).hasMessageContaining("nothing matches");
-  }
 }

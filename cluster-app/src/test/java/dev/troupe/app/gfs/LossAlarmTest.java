@@ -8,9 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LossAlarmTest {
-  private static final MasterStatus WELL = new MasterStatus(true, 1, 0, 2, 0, 0, 0, List.of());
+  private static final MasterStatus WELL =
+      new MasterStatus(true, 1, 0, 2, 0, 0, 0, List.of(), 0, 0, List.of(), false, List.of(), false);
   private static final MasterStatus LOST =
-      new MasterStatus(true, 1, 0, 2, 2, 0, 0, List.of(), 0, 2, List.of("/a"), false, List.of());
+      new MasterStatus(
+          true, 1, 0, 2, 2, 0, 0, List.of(), 0, 2, List.of("/a"), false, List.of(), false);
 
   private long nanos;
   private final LossAlarm alarm = new LossAlarm(() -> nanos);

@@ -120,6 +120,8 @@ class JobSocketTest {
           if (List.of("inputs", "write", "fetch", "exists", "move", "delete", "head", "chargeTo")
               .contains(call.method().getName())) {
             return (CompletionStage<?>) call.on(direct);
+          } else if (call.method().getName().equals("forCommand")) {
+            return completedFuture(STATUS);
           }
           CompletableFuture<JobStatus> now = answer;
           asked.add(call);

@@ -11,7 +11,6 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.RealClients.Client;
 import dev.troupe.app.node.settings.KnownKeys;
 import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.zk.ZkClients;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlSession;
@@ -118,7 +117,7 @@ class ClientPortsTest {
   @TempDir static Path data;
   private static NodesInThisJvm node;
   private static Commands troupe;
-  private static Map<NodePort, Integer> ports;
+  private static Map<String, Integer> ports;
 
   @BeforeAll
   @Timeout(300)
@@ -136,7 +135,7 @@ class ClientPortsTest {
     node = new NodesInThisJvm(data, 1, AllServices::start);
     node.remember();
     troupe = new Commands(data);
-    ports = node.places().get(0).ports();
+    ports = node.places().get(0).allPorts();
     for (String system : SYSTEMS.split(",", -1)) {
       Await.until(() -> answers(Probe.get("/health/" + system, HERE, 200)));
     }
@@ -168,7 +167,7 @@ class ClientPortsTest {
   }
 
   private static int number(DeclaredPort port) {
-    return port.beside(ports.get(NodePort.CLUSTER));
+    return port.beside(ports.get("cluster"));
   }
 
   @ParameterizedTest
@@ -311,7 +310,7 @@ class ClientPortsTest {
 
   @Test
   void aclsNameAUserByEitherLoginAndAnAdministratorPassesThem() throws Exception {
-    int port = ports.get(NodePort.ZOOKEEPER);
+    int port = ports.get("zookeeper");
     ZooKeeper owner = ZkClients.open(port, "cat:" + add("cat", "--write", "zookeeper"), false);
     ZooKeeper other = ZkClients.open(port, "dan:" + add("dan", "--write", "zookeeper"), false);
     ZooKeeper admin = ZkClients.open(port, "root:" + add("root", "--admin"), false);
@@ -412,7 +411,7 @@ class ClientPortsTest {
   }
 
   private static boolean answers(Probe probe) {
-    return answers(NodePort.HTTP.declared(), probe, HERE, false);
+    return answers(DeclaredPort.HTTP, probe, HERE, false);
   }
 
   /** False if the port ends the connection without the probe's answer. */

@@ -2,8 +2,9 @@ package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.node.ClusterDirectory.Node;
 import dev.troupe.app.node.services.PlayedServices;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Directory.Node;
 import dev.troupe.net.Address;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.testing.Await;
@@ -34,7 +35,7 @@ class ClusterDirectoryTest {
 
   private static final String ROLE = "gfs";
 
-  private final Map<String, ClusterDirectory> directories = new ConcurrentHashMap<>();
+  private final Map<String, Directory> directories = new ConcurrentHashMap<>();
   private final Map<String, AtomicReference<Address>> heard = new ConcurrentHashMap<>();
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
 

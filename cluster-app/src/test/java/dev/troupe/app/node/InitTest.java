@@ -81,7 +81,7 @@ public class InitTest {
         .as("for the other nodes")
         .isPresent();
     assertThat(n2.members()).containsOnlyKeys("n1", "n2");
-    assertThat(n2.allPorts()).containsEntry(DeclaredPort.named("s3"), 17413);
+    assertThat(n2.ports()).containsEntry(DeclaredPort.named("s3"), 17413);
     assertThat(n2.roles()).contains("aurora", "craq", "store");
     assertThat(moved.toFile().list())
         .containsOnly("node.conf", "cert.pem", "key.pem", "ca.pem", "users.seed");

@@ -326,6 +326,18 @@ class LoginTest {
   }
 
   @Test
+  void onlyItsUserReadsTheRecordsThatAJobHasSkipped() throws IOException {
+    assumeSandbox();
+    Files.writeString(top.resolve("torn.csv"), "day,total\n1,3\n2\n3,4\n");
+    as("ann", 0, "gfs put @torn.csv /home/ann/torn.csv");
+    String said =
+        as("ann", 0, "mr wordcount -D input.kind=csv -D job.skip-bad-records=true torn.csv mended");
+    String lists = said.replaceFirst("(?s).*skipped records listed in (\\S+).*", "$1");
+    assertThat(as("ann", 0, "gfs head " + lists)).contains("/home/ann/torn.csv", "line 3");
+    assertThat(as("bob", 1, "gfs head " + lists)).doesNotContain("torn.csv");
+  }
+
+  @Test
   void aChainWritesATableWhoseLogCannotNameAnotherUsersFile() throws IOException {
     assumeSandbox();
     Files.writeString(top.resolve("sales.csv"), "day,total\n1,3\n2,4\n");
@@ -371,6 +383,9 @@ class LoginTest {
         .containsIgnoringWhitespaces("first letters String Integer to be 2 to be 2");
     assertThat(as("bob", 0, "gfs ls -R /home/bob")).isEqualTo(before);
     assertThat(as("admin", 0, "gfs ls /.mapreduce")).doesNotContain("_temporary-bob");
+    assertThat(as("bob", 0, "mr list"))
+        .containsPattern("bob__\\S+ +done .* /home/bob/text.*\\n  step 1 +done");
+    assertThat(as("ann", 0, "mr list")).doesNotContain("bob__");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Place;
@@ -23,7 +24,7 @@ class NodeProcessTest {
   @TempDir Path folder;
   private final List<String> said = new ArrayList<>();
 
-  private CommandFailure start(String own, NodeServices.Factory factory) throws Exception {
+  private CommandFailure start(String own, PlayedServices.Factory factory) throws Exception {
     ClusterFile cluster = new ClusterFile(folder, 1, Ports.freeBase(1), Optional.empty());
     Place place = cluster.places().get(0);
     Files.writeString(folder.resolve(NodeConfigWriter.COMMON_FILE), own);

@@ -2,13 +2,13 @@ package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.raft.RaftStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +34,11 @@ class NodeRuntimeTest {
   @BeforeEach
   void start() {
     NodesInThisJvm.configure(folder, "troupe.node.roles = [gfs]"); // no store says who leads
-    nodes = new NodesInThisJvm(folder, 2, (system, settings) -> new Idle(system));
+    nodes =
+        new NodesInThisJvm(
+            folder,
+            2,
+            (system, settings) -> PlayedServices.start(system, settings, List.of(new Idle())));
   }
 
   @AfterEach
@@ -58,19 +62,26 @@ class NodeRuntimeTest {
     assertThat(nodes.generation(0)).isEqualTo(1);
   }
 
-  /** Plays nothing, and is ready once the node is in the cluster. */
-  private record Idle(ActorSystem<?> system) implements NodeServices {
+  /** Plays nothing under another's name, and is ready once the node is in the cluster. */
+  private static final class Idle implements NodeService {
     @Override
-    public CompletionStage<List<RaftStatus>> status(Duration limit) {
-      return CompletableFuture.completedFuture(List.of());
+    public String name() {
+      return "gfs";
     }
 
     @Override
-    public boolean ready(List<RaftStatus> members) {
-      return Cluster.get(system).selfMember().status().equals(MemberStatus.up());
-    }
+    public Running start(NodeContext node) {
+      return new Running() {
+        @Override
+        public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
+          boolean up = Cluster.get(node.system()).selfMember().status().equals(MemberStatus.up());
+          return CompletableFuture.completedFuture(
+              up ? ServiceStatus.ready() : ServiceStatus.unready("is not up"));
+        }
 
-    @Override
-    public void close() {}
+        @Override
+        public void close() {}
+      };
+    }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.LocalCluster;
@@ -51,10 +52,10 @@ public final class NodesInThisJvm {
   private final SortedMap<Integer, CompletableFuture<Void>> lives = new TreeMap<>();
   private final List<String> said = new CopyOnWriteArrayList<>();
   private final LocalCluster cluster;
-  private final NodeServices.Factory factory;
+  private final PlayedServices.Factory factory;
 
   /** Starts so many, and waits until all are ready. */
-  public NodesInThisJvm(Path folder, int count, NodeServices.Factory factory) {
+  public NodesInThisJvm(Path folder, int count, PlayedServices.Factory factory) {
     this(new ClusterFile(folder, count, Ports.freeBase(count + 1), Optional.empty()), factory);
     for (int node = 0; node < count; node++) {
       start(node);
@@ -66,14 +67,14 @@ public final class NodesInThisJvm {
         });
   }
 
-  private NodesInThisJvm(ClusterFile file, NodeServices.Factory factory) {
+  private NodesInThisJvm(ClusterFile file, PlayedServices.Factory factory) {
     this.factory = factory;
     cluster = new LocalCluster(file, new NodeLauncher(Optional.empty()));
     file.places().forEach(place -> NodeConfigWriter.write(file, place));
   }
 
   /** Prepares so many, for {@link #start}. */
-  public static NodesInThisJvm prepare(Path folder, int count, NodeServices.Factory factory) {
+  public static NodesInThisJvm prepare(Path folder, int count, PlayedServices.Factory factory) {
     return new NodesInThisJvm(
         new ClusterFile(folder, count, Ports.freeBase(count + 1), Optional.empty()), factory);
   }
@@ -114,7 +115,7 @@ public final class NodesInThisJvm {
   public void begin(int index, Place place) {
     var config = CHEAPER.withFallback(NodeConfig.load(place.configFile()));
     NodeRuntime node =
-        new NodeRuntime(config, NodeSettings.of(config), factory, () -> said.add(place.name()));
+        new NodeRuntime(config, NodeSettings.of(config), factory, chosen -> said.add(place.name()));
     nodes.put(index, node);
     lives.put(index, CompletableFuture.runAsync(() -> run(node), task -> new Thread(task).start()));
   }

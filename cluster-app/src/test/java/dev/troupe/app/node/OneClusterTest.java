@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ class OneClusterTest {
   }
 
   /** The first ActorSystem of a node that is to be alone forms a cluster before it can ask. */
-  private NodeServices services(ActorSystem<?> system, NodeSettings settings) throws Exception {
+  private PlayedServices services(ActorSystem<?> system, NodeSettings settings) throws Exception {
     if (alone.remove(settings.name())) {
       Cluster cluster = Cluster.get(system);
       cluster.manager().tell(new Join(cluster.selfMember().address()));

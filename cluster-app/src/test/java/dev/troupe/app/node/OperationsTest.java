@@ -249,7 +249,7 @@ class OperationsTest {
   private static String txMeters() {
     try (NodeMetrics metrics = new NodeMetrics()) {
       TxGauges.bind(metrics.registry(), () -> new HostedCoordinator.Backlog(List.of(), List.of()));
-      return metrics.text(List.of());
+      return metrics.text(List.of(), Map.of());
     }
   }
 
@@ -258,7 +258,7 @@ class OperationsTest {
     try (NodeMetrics metrics = new NodeMetrics()) {
       CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
       CraqMeters.bind(metrics.registry(), () -> none, () -> 0, () -> 0);
-      return metrics.text(List.of());
+      return metrics.text(List.of(), Map.of());
     }
   }
 
@@ -269,7 +269,16 @@ class OperationsTest {
     var groups = List.of(new VolumeStatus.GroupStatus(0, List.of(segment)));
     var volume =
         new VolumeStatus(
-            1, "n2", VolumeStatus.WriterState.OPEN, 0, 0, replicas, groups, List.of(), true);
+            1,
+            "n2",
+            VolumeStatus.WriterState.OPEN,
+            0,
+            0,
+            replicas,
+            groups,
+            List.of(),
+            true,
+            Optional.empty());
     var figures = new GuestStatus.Figures(0, 0, 0, 0, 0, 0, 0, 0);
     Optional<String> n1 = Optional.of("n1");
     var guest =
@@ -284,14 +293,16 @@ class OperationsTest {
             List.of(),
             figures,
             0,
-            0);
+            0,
+            Optional.empty(),
+            false);
     try (NodeMetrics metrics = new NodeMetrics()) {
       VolumeCounters none = new VolumeCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
       new AuroraMeters(
               metrics.registry(), () -> none, () -> new SqlCounters(0, 0, 0, 0), () -> 0, () -> 0)
           .show("n1", Optional.of(volume));
       new VmMeters(metrics.registry()).show(List.of(guest));
-      return metrics.text(List.of());
+      return metrics.text(List.of(), Map.of());
     }
   }
 
@@ -307,7 +318,7 @@ class OperationsTest {
   private static String certificateMeters() {
     try (NodeMetrics metrics = new NodeMetrics()) {
       CertificateWatchTest.watch("ec.pem", Instant.now()).bindTo(metrics.registry());
-      return metrics.text(List.of());
+      return metrics.text(List.of(), Map.of());
     }
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.zk.ZkClients;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,24 +35,24 @@ final class RealClients {
 
   private RealClients() {}
 
-  static Map<String, Client> start(Map<NodePort, Integer> ports) throws IOException {
+  static Map<String, Client> start(Map<String, Integer> ports) throws IOException {
     boolean installed =
         Stream.of("pylibmc", "pymemcache", "psycopg2")
                 .allMatch(it -> Files.exists(Path.of("/usr/lib/python3/dist-packages", it)))
             && Files.exists(Path.of("/usr/bin/ruby"))
             && Files.exists(NODE_MODULES.resolve("@libsql"));
     assumeTrue(installed || "true".equals(System.getenv("CI")), "needs scripts/install-test-tools");
-    int memcached = ports.get(NodePort.MEMCACHED);
+    int memcached = ports.get("memcached");
     return Map.of(
-        "Jedis", new Redis(ports.get(NodePort.REDIS)),
-        "Jedis at slots", new Redis(ports.get(NodePort.SLOTS)),
-        "ZooKeeper by SASL", new Zk(ports.get(NodePort.ZOOKEEPER), true),
-        "ZooKeeper by digest", new Zk(ports.get(NodePort.ZOOKEEPER), false),
+        "Jedis", new Redis(ports.get("redis")),
+        "Jedis at slots", new Redis(ports.get("slots")),
+        "ZooKeeper by SASL", new Zk(ports.get("zookeeper"), true),
+        "ZooKeeper by digest", new Zk(ports.get("zookeeper"), false),
         "pylibmc", python("pylibmc", memcached),
         "pymemcache", python("pymemcache", memcached),
         "Dalli", new Program("/usr/bin/ruby", SCRIPTS + "client.rb", "" + memcached),
-        "psycopg2", python("psycopg2", ports.get(NodePort.SQL)),
-        "libSQL", new Program("node", SCRIPTS + "client.cjs", "" + ports.get(NodePort.HRANA)));
+        "psycopg2", python("psycopg2", ports.get("sql")),
+        "libSQL", new Program("node", SCRIPTS + "client.cjs", "" + ports.get("hrana")));
   }
 
   private static Client python(String library, int port) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
@@ -44,13 +45,26 @@ class RoleVotersTest {
 
   private static RaftStatus ledBy(String leader, Configuration voters) {
     RoleName role = leader.equals("n1") ? RoleName.LEADER : RoleName.FOLLOWER;
-    return new RaftStatus("g", "n1", role, 1, Optional.of(leader), 1, 1, 1, 0, voters);
+    return new RaftStatus(
+        "g",
+        "n1",
+        role,
+        1,
+        Optional.of(leader),
+        1,
+        1,
+        1,
+        0,
+        voters,
+        new RaftStatus.OnDisk(0, 0, 0),
+        new RaftStatus.Elections(0, 0),
+        Optional.empty());
   }
 
   private static Optional<Configuration> next(
       String settings, RaftStatus store, boolean reachable, String... rolesOfN4) {
-    ClusterDirectory.Node n4 =
-        new ClusterDirectory.Node("n4", new TreeSet<>(List.of(rolesOfN4)), "", 0, reachable);
+    Directory.Node n4 =
+        new Directory.Node("n4", new TreeSet<>(List.of(rolesOfN4)), "", 0, reachable, null);
     return RoleVoters.MASTERS
         .next(n1(settings), ledBy("n1", voters(1, 2, 3)), Optional.of(store), Map.of("n4", n4))
         .map(Configuration::of);
@@ -78,7 +92,19 @@ class RoleVotersTest {
 
   private static RaftStatus catchingUp(Integer... nodes) {
     return new RaftStatus(
-        "g", "n1", RoleName.LEARNER, 1, Optional.of("n2"), 1, 1, 1, 0, voters(nodes));
+        "g",
+        "n1",
+        RoleName.LEARNER,
+        1,
+        Optional.of("n2"),
+        1,
+        1,
+        1,
+        0,
+        voters(nodes),
+        new RaftStatus.OnDisk(0, 0, 0),
+        new RaftStatus.Elections(0, 0),
+        Optional.empty());
   }
 
   @Test

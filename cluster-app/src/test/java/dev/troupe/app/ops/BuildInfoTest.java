@@ -24,13 +24,6 @@ class BuildInfoTest {
   }
 
   @Test
-  void anEarlierReleaseIsNumberedByItsFormat() {
-    assertThat(BuildInfo.ofJson(Json.MAPPER.createObjectNode().put("format", 5)).version())
-        .contains("0.5");
-    assertThat(BuildInfo.ofJson(Json.MAPPER.createObjectNode()).version()).isEmpty();
-  }
-
-  @Test
   void withoutGitOnlyTheVersionAndFormatAreKnown() {
     Properties version = new Properties();
     version.setProperty("version", "7.8.9");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,7 @@ class ClusterViewTest {
 
   private static final Path DATA = Path.of("/data");
 
-  /** What the first node tells, and the others do not, as those of an older version. */
+  /** What the first node tells, and the others do not. */
   private static final String SINCE =
       ", \"roleSince\": \"2026-01-02T03:04:05.678Z\", \"leaderSince\": \"2026-01-02T03:04:05.678Z\","
           + " \"membersSince\": null";
@@ -37,6 +38,27 @@ class ClusterViewTest {
     return new NodeView(Place.of(DATA, 7400, i), pid, Optional.empty());
   }
 
+  private static NodeView knowing(int i, String version, String waitsFor) throws Exception {
+    NodeView node = node(i, "follower", 3, "null", 17, 17);
+    ((ObjectNode) node.status().orElseThrow())
+        .putObject("clusterVersion")
+        .put("version", version)
+        .put("waitsFor", waitsFor);
+    return node;
+  }
+
+  @Test
+  void theVersionIsTheLatestThatANodeKnowsWithTheReasonOfAnUpgradedOne() throws Exception {
+    NodeView old = knowing(1, "0.6", null);
+    NodeView waiting = knowing(2, "0.6", "n1 runs an older Troupe");
+
+    assertThat(new ClusterView(List.of(old, waiting)).json().get("clusterVersion"))
+        .hasToString("{\"version\":\"0.6\",\"waitsFor\":\"n1 runs an older Troupe\"}");
+    assertThat(
+            new ClusterView(List.of(waiting, knowing(3, "0.7", null))).json().get("clusterVersion"))
+        .hasToString("{\"version\":\"0.7\",\"waitsFor\":null}");
+  }
+
   @Test
   void theJsonIsTheContract() throws Exception {
     ClusterView view =
@@ -50,20 +72,20 @@ class ClusterViewTest {
             """
             {"nodes": [
               {"name": "n1", "pid": 101, "data": "/data/n1",
-               "ports": {"redis": 7410, "http": 7411, "cluster": 7412, "data": 7413, "sftp": 7414, "zookeeper": 7415, "slots": 7416, "webhdfs": 7418, "memcached": 7419, "sql": 17410, "hrana": 17411}, "reachable": true,
+               "ports": {"redis": 7410, "http": 7411, "cluster": 7412, "data": 7413, "sftp": 7414, "zookeeper": 7415, "slots": 7416, "webhdfs": 7418, "memcached": 7419, "sql": 17410, "hrana": 17411, "s3": 17413, "sentinel": 17414}, "reachable": true,
                "groups": [{"group": "kv", "member": "n1", "role": "leader", "term": 3,
                  "leader": "n1", "commit": 17, "applied": 17, "lag": 0,
                  "roleSince": "2026-01-02T03:04:05.678Z",
                  "leaderSince": "2026-01-02T03:04:05.678Z", "membersSince": null}], "services": {}, "disks": [],
                "build": {"version": null, "commit": null, "date": null, "format": null}},
               {"name": "n2", "pid": 102, "data": "/data/n2",
-               "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429, "sql": 17420, "hrana": 17421}, "reachable": true,
+               "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429, "sql": 17420, "hrana": 17421, "s3": 17423, "sentinel": 17424}, "reachable": true,
                "groups": [{"group": "kv", "member": "n2", "role": "follower", "term": 3,
                  "leader": "n1", "commit": 16, "applied": 12, "lag": 5,
                  "roleSince": null, "leaderSince": null, "membersSince": null}], "services": {}, "disks": [],
                "build": {"version": null, "commit": null, "date": null, "format": null}},
               {"name": "n3", "pid": null, "data": "/data/n3",
-               "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439, "sql": 17430, "hrana": 17431}, "reachable": false,
+               "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439, "sql": 17430, "hrana": 17431, "s3": 17433, "sentinel": 17434}, "reachable": false,
                "groups": [], "services": {}, "disks": [],
                "build": {"version": null, "commit": null, "date": null, "format": null}}]}
             """);
@@ -217,13 +239,12 @@ class ClusterViewTest {
             new ClusterView(
                     List.of(
                         with(leader, "\"Up\"", "\"Joining\""),
-                        with(follower, "\"ready\":true", "\"ready\":false"),
+                        follower,
                         silent(3, Optional.empty()),
                         with(node(4, "follower", 3, "\"n1\"", 17, 17), "\"Up\"", "\"Removed\"")))
                 .unready())
         .containsExactly(
             "n1 is Joining in the cluster, not Up (/data/n1/log/node.log)",
-            "n2 knows no leader (/data/n2/log/node.log)",
             "n3 does not answer (/data/n3/log/node.log)",
             "n4 has not joined the cluster yet (/data/n4/log/node.log)");
     NodeView deposed = node(1, "follower", 4, "\"n2\"", 17, 17);

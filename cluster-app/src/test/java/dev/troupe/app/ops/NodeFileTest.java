@@ -24,10 +24,8 @@ class NodeFileTest {
   @Test
   void theUsualPortsAreTheNodesDefaults() {
     Config defaults = ConfigFactory.defaultReference().getConfig("troupe.node.ports");
-    for (NodePort port : NodePort.values()) {
-      if (!port.moves()) {
-        assertThat(NodeFile.USUAL.ports().get(port)).isEqualTo(defaults.getInt(port.key()));
-      }
+    for (DeclaredPort port : DeclaredPort.FIXED) {
+      assertThat(NodeFile.USUAL.port(port.name())).isEqualTo(defaults.getInt(port.name()));
     }
   }
 
@@ -61,7 +59,7 @@ class NodeFileTest {
         .isEqualTo("one");
     Place bound = read("troupe.node { host = 127.0.0.1, " + members + " }").places().get(0);
     assertThat(bound.host()).isEqualTo("127.0.0.1");
-    assertThat(bound.ports()).containsEntry(NodePort.DATA, 9);
+    assertThat(bound.ports()).containsEntry("data", 9);
   }
 
   @Test

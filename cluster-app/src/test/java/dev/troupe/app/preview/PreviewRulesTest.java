@@ -46,11 +46,11 @@ class PreviewRulesTest {
   }
 
   @Test
-  void aJobsTextBeginsWithItsFirstPartThatHasBytes() {
-    assertThat(PreviewRules.firstPart(entries("_SUCCESS part-r-00000 part-r-00001")))
+  void aJobsTextHasAllPartsThatHaveBytes() {
+    assertThat(PreviewRules.parts(entries("_SUCCESS part-r-00000 part-r-00001 part-r-00002")))
         .map(FileStatus::path)
-        .contains("/in/part-r-00001");
-    assertThat(PreviewRules.firstPart(entries("notes part-r-00001"))).isEmpty();
+        .containsExactly("/in/part-r-00001", "/in/part-r-00002");
+    assertThat(PreviewRules.parts(entries("notes part-r-00001"))).isEmpty();
   }
 
   @Test

@@ -27,7 +27,7 @@ class IdRulesTest {
 
   private static UserChange withIds(UserList list, Kind kind, User user, Optional<String> id) {
     return IdRules.withIds(
-        list, new UserChange(kind, List.of(user), Withdrawals.NONE, list.id()), id, 0xabc, true);
+        list, new UserChange(kind, List.of(user), Withdrawals.NONE, list.id()), id, 0xabc);
   }
 
   private static UserList after(UserList list, Kind kind, User user) {
@@ -44,8 +44,7 @@ class IdRulesTest {
     assertThat(ann(FIRST).id()).isEqualTo("ann");
     assertThat(ann(SECOND).id()).isEqualTo(ID);
     for (Kind kind :
-        List.of(
-            Kind.SET_RIGHTS, Kind.SET_KEYS, Kind.NEW_SECRET, Kind.DROP_OLD_SECRET, Kind.REPLACE)) {
+        List.of(Kind.SET_RIGHTS, Kind.SET_KEYS, Kind.NEW_SECRET, Kind.DROP_OLD_SECRET)) {
       assertThat(ann(after(SECOND, kind, NEW)).id()).as("%s", kind).isEqualTo(ID);
     }
   }

@@ -129,8 +129,8 @@ final class UserWorld {
     sim.node("n1").restart();
     sim.runFor(ofSeconds(1));
     assertThat(refusal(change("n1", Kind.REMOVE, CONTESTED))).isEqualTo("no user ann");
-    assertThat(refusal(change("n1", Kind.ADD, CONTESTED, "n4 is not upgraded yet")))
-        .contains("n4 is not upgraded yet; nothing was changed");
+    assertThat(refusal(change("n1", Kind.ADD, CONTESTED, "n4 does not answer")))
+        .contains("n4 does not answer; nothing was changed");
     sim.runFor(ofSeconds(5));
     assertThat(sim.network().delivered()).as("messages without users").isEqualTo(messages);
     hosts.values().forEach(host -> assertThat(host.shown).contains(UserList.NONE));

@@ -184,7 +184,6 @@ final class Committer implements Runnable {
       why = full(null);
     }
     if (why == null && request.step() != null) {
-      engine.allowSlices();
       return request.with(heads.admit(request.step()));
     }
     if (why == null) {

@@ -1,12 +1,14 @@
 package dev.troupe.journal;
 
 import java.nio.file.Path;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Bytes on disk are not what was once acknowledged, and leaving them out would lose acknowledged
  * events silently. The folder is not opened (or, for a damaged table or snapshot file, the read is
  * refused) until an operator has put a good copy in place.
  */
+@InternalApi
 public class DamagedJournalException extends JournalException {
   private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.migration.Migration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -120,16 +121,9 @@ final class Engine {
     housekeeper.reclaimIfWorthwhile(urgent);
   }
 
-  /**
-   * Shuts out the programs that would store events and leave them out of the {@link SliceIndex}.
-   */
-  void allowSlices() {
-    raiseFormat(Migration.WITH_SLICES);
-  }
-
   /** For any thread. */
   synchronized void raiseFormat(long format) {
-    Migration.raise(tables, format);
+    tables.raiseFormat(format);
   }
 
   /** Gives the space of deleted events back, however little it is. */

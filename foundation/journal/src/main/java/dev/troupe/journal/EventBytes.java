@@ -1,11 +1,13 @@
 package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One event as bytes, in two parts: so the larger one goes to the file as the serializer gave it,
  * and is not copied to stand behind the smaller one before.
  */
+@InternalApi
 public record EventBytes(byte[] head, byte[] rest) {
   private static final byte[] NOTHING = {};
 

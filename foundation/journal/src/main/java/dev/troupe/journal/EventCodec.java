@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -17,6 +18,7 @@ import scala.Option;
  * One event as bytes: what Pekko says about it, and its payload by the ActorSystem's own
  * serializers. Deserialization needs the serializer's identifier to be configured still.
  */
+@InternalApi
 public final class EventCodec {
   /** Has no count of skipped numbers, and 0 for its time. */
   private static final byte VERSION_1 = 1;

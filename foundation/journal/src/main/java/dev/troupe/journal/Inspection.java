@@ -80,7 +80,7 @@ final class Inspection {
     Tables tables = Tables.openReadOnly(settings.tablesFolder(), manifest());
     try {
       tables.checkFiles();
-      if (tables.format() > Migration.NEWEST) {
+      if (tables.format() > Tables.NEWEST_FORMAT) {
         throw new JournalException(
             settings.dir() + " has format " + tables.format() + ", which needs a newer Troupe");
       }

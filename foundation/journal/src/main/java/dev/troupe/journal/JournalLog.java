@@ -90,7 +90,7 @@ final class JournalLog {
 
   static void gapInFormatOne(String persistenceId, long from, long to) {
     LOG.warn(
-        "Events {} to {} of {} are missing; format 1 does not say whether they were rejected or lost",
+        "Events {} to {} of {} are missing; the journal does not say whether they were rejected or lost",
         from,
         to,
         persistenceId);

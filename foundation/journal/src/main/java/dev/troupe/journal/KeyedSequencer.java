@@ -5,8 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Runs asynchronous tasks of one key one after the other. Any thread may call. */
+@InternalApi
 public final class KeyedSequencer {
   private final Map<String, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 import org.rocksdb.Env;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Priority;
@@ -14,6 +15,7 @@ import org.rocksdb.RocksDB;
  * itself RocksDB unpacks 17 MB into the temporary folder at each start, and a killed process leaves
  * them there. The temporary folder serves where the data disk is full or mounted {@code noexec}.
  */
+@InternalApi
 public final class NativeLibrary {
   static final long BYTES = 20_000_000;
 

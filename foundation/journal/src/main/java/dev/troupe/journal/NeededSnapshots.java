@@ -10,13 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Remembers in the journal which snapshot stood for events when they were deleted, so that a
  * recovery notices when it is gone. An actor may also delete events without any snapshot, or delete
  * its snapshots on purpose: then none is needed. Any thread may call.
  */
-final class NeededSnapshots {
+@InternalApi
+public final class NeededSnapshots {
   private static final long WAIT_SECONDS = 120;
 
   private final EventStore store;
@@ -33,7 +35,7 @@ final class NeededSnapshots {
   }
 
   /** The entry of {@link Streams#neededSnapshot}. */
-  static List<EventBytes> entry(SnapshotFolder.Entry snapshot) {
+  public static List<EventBytes> entry(SnapshotFolder.Entry snapshot) {
     return List.of(
         new EventBytes(
             TableKeys.number(snapshot.sequence()), TableKeys.number(snapshot.timestamp())));

@@ -4,8 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a frame of the write-ahead log holds, in the order in which it is carried out. */
+@InternalApi
 public sealed interface Operation {
   byte WRITE = 1;
   byte DELETE = 2;
@@ -51,7 +53,7 @@ public sealed interface Operation {
    * @param skipped how many numbers before {@code first} are left out with reason; not in the frame
    */
   record Write(byte[] id, long first, List<EventBytes> events, long skipped) implements Operation {
-    Write(byte[] id, long first, List<EventBytes> events) {
+    public Write(byte[] id, long first, List<EventBytes> events) {
       this(id, first, events, 0);
     }
 

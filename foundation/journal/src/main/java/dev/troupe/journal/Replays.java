@@ -7,6 +7,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The replays that are under way in an ActorSystem. Any thread may call.
@@ -16,6 +17,7 @@ import org.apache.pekko.actor.Extension;
  * Each recovery asks for a snapshot first, and ignores events until it has the answer. So a
  * snapshot store cancels the old replay before it answers.
  */
+@InternalApi
 public final class Replays implements Extension {
   private static final AbstractExtensionId<Replays> ID =
       new AbstractExtensionId<>() {

@@ -77,7 +77,7 @@ final class Reserve {
     }
   }
 
-  /** The reserve of format 1 is all zeros. */
+  /** A reserve that notes nothing is all zeros. */
   private boolean isZeros() throws IOException {
     try (Disk.DiskFile file = disk.open(folder.resolve(NAME))) {
       ByteBuffer first = ByteBuffer.allocate(Long.BYTES);

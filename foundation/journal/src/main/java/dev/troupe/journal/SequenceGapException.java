@@ -1,6 +1,9 @@
 package dev.troupe.journal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A write would leave sequence numbers out, or a read has found that events are missing. */
+@InternalApi
 public final class SequenceGapException extends JournalException {
   private static final long serialVersionUID = 1L;
 

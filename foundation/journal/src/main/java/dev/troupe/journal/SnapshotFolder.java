@@ -13,12 +13,14 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The snapshots of a data folder: a folder for each persistence id, in it a file for each snapshot.
  * A file gets its name only after its bytes are on disk. Blocks; for any thread.
  */
-final class SnapshotFolder {
+@InternalApi
+public final class SnapshotFolder {
   private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})\\.snapshot");
   private static final int READABLE = 40;
   private static final int HASH_BYTES = 16;
@@ -33,10 +35,10 @@ final class SnapshotFolder {
   }
 
   /** One snapshot's file, and what its name says. */
-  record Entry(Path file, long sequence, long timestamp) {}
+  public record Entry(Path file, long sequence, long timestamp) {}
 
   /** All snapshots of an id, the latest first. */
-  List<Entry> list(String persistenceId) throws IOException {
+  public List<Entry> list(String persistenceId) throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (Path file : disk.list(folderOf(persistenceId))) {
       Matcher name = NAME.matcher(file.getFileName().toString());

@@ -3,10 +3,12 @@ package dev.troupe.journal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Between Java's futures and those that Pekko's plugins return. */
+@InternalApi
 public final class Stages {
   private Stages() {}
 

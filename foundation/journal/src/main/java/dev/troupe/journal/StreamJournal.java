@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentEnvelope;
@@ -31,6 +32,7 @@ import scala.runtime.BoxedUnit;
  * A journal plugin over a {@link StreamStore}. It serializes on its own thread, lets many writes be
  * in flight, and replays no faster than an actor handles its events.
  */
+@InternalApi
 public abstract class StreamJournal extends AsyncWriteJournal {
   private final StreamStore store;
   private final WriteEncoder encoder;

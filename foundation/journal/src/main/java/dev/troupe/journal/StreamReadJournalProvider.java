@@ -2,9 +2,11 @@ package dev.troupe.journal;
 
 import com.typesafe.config.Config;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
 
 /** Gives Pekko the read journal of a {@link StreamJournal}, for Java and for Scala. */
+@InternalApi
 public abstract class StreamReadJournalProvider implements ReadJournalProvider {
   private final Queries queries;
 

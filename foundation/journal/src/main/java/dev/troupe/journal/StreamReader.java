@@ -3,8 +3,10 @@ package dev.troupe.journal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Reads the {@link Streams} of a journal, for recoveries and queries. Any thread may call. */
+@InternalApi
 public interface StreamReader {
   /** A page ends with the entry that brings it to this size. */
   long PAGE_BYTES = 1 << 20;

@@ -3,8 +3,10 @@ package dev.troupe.journal;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Where a {@link StreamJournal} keeps its events: in a data folder, or in a replicated group. */
+@InternalApi
 public interface StreamStore extends StreamReader {
 
   /** The most that the operations of one atomic write may take, in bytes. */

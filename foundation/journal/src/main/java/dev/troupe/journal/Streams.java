@@ -2,12 +2,14 @@ package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The names under which a journal numbers its entries. The events of a persistence id stand under
  * its UTF-8 bytes. All other names begin with a byte that UTF-8 never has. The indexes are written,
  * settled and recovered as events are, in the same frame as the events that they tell of.
  */
+@InternalApi
 public final class Streams {
   private static final byte STATE = (byte) 0xfc;
   private static final byte IDS = (byte) 0xfd;
@@ -31,7 +33,7 @@ public final class Streams {
   }
 
   /** All persistence ids, in the order of their first events. */
-  static byte[] ids() {
+  public static byte[] ids() {
     return new byte[] {IDS};
   }
 
@@ -61,7 +63,7 @@ public final class Streams {
   }
 
   /** At most one entry, see {@link NeededSnapshots}. */
-  static byte[] neededSnapshot(String persistenceId) {
+  public static byte[] neededSnapshot(String persistenceId) {
     return prefixed(NEEDED_SNAPSHOT, persistenceId);
   }
 

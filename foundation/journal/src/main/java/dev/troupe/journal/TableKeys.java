@@ -8,7 +8,7 @@ final class TableKeys {
   /** In the default column family: number of the last frame whose operations are in the tables. */
   static final byte[] APPLIED = {'a'};
 
-  /** In the default column family: the number of the format; format 1 has no such row. */
+  /** In the default column family: the number of the format; without it, the first. */
   static final byte[] FORMAT = {'f'};
 
   private static final byte HIGHEST = 'h';

@@ -8,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.apache.pekko.annotation.InternalApi;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -33,7 +34,13 @@ import org.rocksdb.WriteBatch;
  * Limits#call}, {@link #close} returns after {@link Limits#close}, and after its begin everything
  * else fails at once.
  */
-final class Tables implements Recovery.Target {
+@InternalApi
+public final class Tables implements Recovery.Target {
+  /** The format of an opened folder: the cluster version that a program needs to open it. */
+  public static final long OLDEST_FORMAT = 6;
+
+  static final long NEWEST_FORMAT = 7;
+
   /**
    * How long to wait for RocksDB.
    *
@@ -134,12 +141,20 @@ final class Tables implements Recovery.Target {
         });
   }
 
-  /** The number of the format, see {@link Migration}. */
-  long format() {
+  /** The number of the format. */
+  public long format() {
     return Math.max(1, guarded(() -> TableKeys.number(database.get(meta, TableKeys.FORMAT))));
   }
 
-  void setFormat(long format) {
+  /** Shuts out the programs that do not know this format. */
+  public void raiseFormat(long format) {
+    if (format() < format) {
+      setFormat(format);
+      flush();
+    }
+  }
+
+  private void setFormat(long format) {
     change(
         List.of(),
         batch -> {
@@ -214,12 +229,12 @@ final class Tables implements Recovery.Target {
   }
 
   /** Up to where the events of the id are deleted. */
-  long deleted(byte[] id) {
+  public long deleted(byte[] id) {
     return guarded(() -> TableKeys.number(database.get(heads, TableKeys.deleted(id))));
   }
 
   /** The first persistence ids from this one on, in the order of their bytes. */
-  List<byte[]> persistenceIds(byte[] from, int most) {
+  public List<byte[]> persistenceIds(byte[] from, int most) {
     return guarded(
         () -> {
           List<byte[]> ids = new ArrayList<>();
@@ -239,7 +254,7 @@ final class Tables implements Recovery.Target {
    * The next events of an id in order, at most {@code maxEvents} and no more once {@code maxBytes}
    * are reached (but at least one). Empty if there are none in the bounds.
    */
-  List<StoredEvent> read(byte[] id, long from, long to, int maxEvents, long maxBytes) {
+  public List<StoredEvent> read(byte[] id, long from, long to, int maxEvents, long maxBytes) {
     return guarded(
         () -> {
           // Not only the range tombstone says what is deleted: it may have gone with a dropped

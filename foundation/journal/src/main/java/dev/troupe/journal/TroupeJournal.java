@@ -47,7 +47,7 @@ public final class TroupeJournal implements Extension {
    * @throws IllegalArgumentException if a setting is wrong; names its key
    */
   public static TroupeJournal get(ClassicActorSystemProvider system) {
-    return Id.INSTANCE.get(system);
+    return Id.INSTANCE.get(system).journal();
   }
 
   /** As {@link #get}, but empty instead of making a new journal. */
@@ -107,12 +107,37 @@ public final class TroupeJournal implements Extension {
     return disk;
   }
 
-  private static final class Id extends AbstractExtensionId<TroupeJournal> {
+  /** Opens outside Pekko's making of an extension, for which other callers wait only 20 s. */
+  private static final class Opening implements Extension {
+    private final ExtendedActorSystem system;
+    private TroupeJournal journal;
+    private RuntimeException failure;
+
+    Opening(ExtendedActorSystem system) {
+      this.system = system;
+    }
+
+    synchronized TroupeJournal journal() {
+      if (journal == null && failure == null) {
+        try {
+          journal = new TroupeJournal(system);
+        } catch (RuntimeException e) {
+          failure = e;
+        }
+      }
+      if (failure != null) {
+        throw failure;
+      }
+      return journal;
+    }
+  }
+
+  private static final class Id extends AbstractExtensionId<Opening> {
     private static final Id INSTANCE = new Id();
 
     @Override
-    public TroupeJournal createExtension(ExtendedActorSystem system) {
-      return new TroupeJournal(system);
+    public Opening createExtension(ExtendedActorSystem system) {
+      return new Opening(system);
     }
   }
 }

@@ -109,16 +109,15 @@ class SlicesTest extends SlicesContract {
   }
 
   @Test
-  void anIndexShutsOutVersionsThatWouldNotKeepIt(@TempDir Path dir) {
-    TestStores.open(dir).close();
-    assertThat(formatOf(dir)).isEqualTo(2);
+  void anOpenedFolderShutsOutVersionsThatWouldNotKeepAnIndex(@TempDir Path dir) {
+    TestStores.open(dir).abandon();
+    assertThat(formatOf(dir)).isEqualTo(6);
     try (EventStore store = TestStores.open(dir)) {
-      step(store, List.of());
+      store.raiseFormat(7);
       store.abandon();
     }
-    assertThat(formatOf(dir)).isEqualTo(3);
     TestStores.open(dir).close();
-    assertThat(formatOf(dir)).isEqualTo(3);
+    assertThat(formatOf(dir)).isEqualTo(7);
   }
 
   private static long formatOf(Path dir) {

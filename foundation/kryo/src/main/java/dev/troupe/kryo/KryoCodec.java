@@ -14,6 +14,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Messages to bytes and back, by one table; safe for use by many threads.
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  * <p>{@link KryoSerializer} is this for Pekko's serialization; use it directly in tests and for
  * files. Without an actor system, messages with actor references are refused.
  */
+@InternalApi
 public final class KryoCodec {
 
   private final KryoTable table;

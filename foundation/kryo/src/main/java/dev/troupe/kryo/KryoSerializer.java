@@ -3,6 +3,7 @@ package dev.troupe.kryo;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.serialization.ByteBufferSerializer;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
@@ -13,6 +14,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  * <p>The manifest is empty, since the class id at the start of the bytes says it in one or two
  * bytes. Artery writes and reads its own buffers through it, without an array in between.
  */
+@InternalApi
 public final class KryoSerializer extends SerializerWithStringManifest
     implements ByteBufferSerializer {
 

@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import java.lang.invoke.MethodHandle;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes a record as its components in their order, behind how many there are.
@@ -16,6 +17,7 @@ import java.lang.invoke.MethodHandle;
  *
  * <p>One instance serves all threads.
  */
+@InternalApi
 public final class RecordSerializer<T> extends Serializer<T> {
 
   private static final int LENGTH_BYTES = 4;

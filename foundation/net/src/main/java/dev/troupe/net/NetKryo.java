@@ -2,8 +2,10 @@ package dev.troupe.net;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages. */
+@InternalApi
 public final class NetKryo implements KryoModule {
 
   @Override

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs, each decided by a seed. An even seed plays the sharded store while shards move,
@@ -49,7 +48,6 @@ public record TxSimulation(String replay, Optional<Consumer<String>> trace)
   }
 
   /** For a test that looks into the database's world afterwards. */
-  @InternalApi
   public CountedReport run(Database database) {
     try (World world = database.world()) {
       Sim sim = world.sim;

@@ -11,10 +11,8 @@ import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A query to SQLite's schema that replaces one to PostgreSQL's catalogue. */
-@InternalApi
 public final class CatalogQuery {
   /** The known queries have less than half of this length. */
   private static final int LONGEST = 8 << 10;

@@ -2,10 +2,8 @@ package dev.troupe.aurora.postgres.catalog;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.tokens.Tokens;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes names and texts out of their quotes, and puts them into quotes. */
-@InternalApi
 public final class Quoting {
   private Quoting() {}
 

@@ -121,6 +121,7 @@ public final class FrangipaniNode implements Extension {
   }
 
   /** How this node's Petal server stands, with its map; empty on a node without one. */
+  @InternalApi
   public Optional<PetalStatus> petal() {
     return server.map(NodeServer::status);
   }

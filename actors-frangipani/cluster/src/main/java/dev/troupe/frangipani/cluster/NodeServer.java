@@ -81,8 +81,8 @@ final class NodeServer implements DataHolder {
   }
 
   /**
-   * Nobody knows the masters during an election, and a leader of release 0.2 tells only the voters.
-   * A manager that hears one heartbeat answers with a map that names it.
+   * Nobody knows the masters during an election. A manager that hears one heartbeat answers with a
+   * map that names it.
    */
   private List<Address> guesses() {
     List<Directory.Node> others = new ArrayList<>(node.directory().playing(FrangipaniNode.ROLE));

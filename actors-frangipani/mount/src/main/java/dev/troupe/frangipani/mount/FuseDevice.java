@@ -15,7 +15,6 @@ import jnr.ffi.annotations.In;
 import jnr.ffi.annotations.Out;
 import jnr.ffi.types.size_t;
 import jnr.ffi.types.ssize_t;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A mount's descriptor of {@code /dev/fuse}, and all other native calls. The descriptor stays open
@@ -29,7 +28,6 @@ final class FuseDevice {
   private static final long FUSE_DEV_IOC_CLONE = 0x8004E500L;
 
   /** Public for the class that jnr-ffi generates. */
-  @InternalApi
   public interface LibFuse {
     int fuse_opt_add_arg(Pointer arguments, String argument);
 
@@ -42,7 +40,6 @@ final class FuseDevice {
   }
 
   /** Public for the class that jnr-ffi generates. */
-  @InternalApi
   public interface LibC {
     @ssize_t
     long read(int descriptor, @Out ByteBuffer into, @size_t long size);

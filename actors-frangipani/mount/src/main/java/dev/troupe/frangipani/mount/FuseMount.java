@@ -17,13 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Serves a workstation's files in a local folder. Its process must never touch that folder: if it
  * died during such a call, nobody would answer it.
  */
-@InternalApi
 public final class FuseMount {
   private static final int REQUEST_BYTES = FrangipaniClient.MOST_BYTES + 4096;
   private static final long TICK_MILLIS = 200;

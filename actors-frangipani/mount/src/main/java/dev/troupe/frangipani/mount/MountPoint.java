@@ -15,10 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A local folder, and the mount of Frangipani that the kernel lists for it. */
-@InternalApi
 public final class MountPoint {
   /** A mount's source is this, followed by the number of its process. */
   static final String SOURCE = "troupe-";

@@ -11,12 +11,12 @@ public final class SimulatedLabels {
 
   public SimulatedLabels(long disk) {
     label = new Label(disk, 0, 0);
-    header = new Header(Header.FORMAT, label, 0);
+    header = new Header(Header.FORMAT, label, 0, 0);
   }
 
   /** The map has one more commit, which leaves rows of that digest. */
   public void commit(long digest) {
-    header = new Header(Header.FORMAT, header.label().afterCommit(), digest);
+    header = new Header(Header.FORMAT, header.label().afterCommit(), digest, 0);
   }
 
   /** The label follows the map. */
@@ -27,7 +27,8 @@ public final class SimulatedLabels {
   /** The map is as it was so many commits ago. */
   public void goBack(int commits, long digest) {
     Label now = header.label();
-    header = new Header(Header.FORMAT, new Label(now.disk(), now.commits() - commits, 0), digest);
+    header =
+        new Header(Header.FORMAT, new Label(now.disk(), now.commits() - commits, 0), digest, 0);
   }
 
   /** Why a map with rows of that digest is refused, if it is. */

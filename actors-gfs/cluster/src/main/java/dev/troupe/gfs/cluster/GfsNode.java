@@ -41,12 +41,6 @@ public final class GfsNode implements Extension {
   /** The role of the other members, so that a new master does not wait for their chunkservers. */
   static final String NO_CHUNKS = "gfs-client";
 
-  /** A master of 0.5 takes objects only if all voters have this role. */
-  @InternalApi public static final String OBJECTS = "gfs-objects";
-
-  /** Likewise for packs. A node of 0.5 announces it before {@link #OBJECTS}. */
-  @InternalApi public static final String PACKS = "gfs-packs";
-
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
 
@@ -70,9 +64,6 @@ public final class GfsNode implements Extension {
       node.announce(NO_CHUNKS);
     }
 
-    node.announce(PACKS);
-    node.announce(OBJECTS);
-    node.refuseMixIf(roles -> roles.contains(OBJECTS) && !roles.contains(PACKS));
     client = new Once<>(() -> connect(node.network()));
     hints =
         system

@@ -7,8 +7,8 @@ import dev.troupe.cluster.Once;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterStatus;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -73,11 +73,6 @@ final class MasterHost implements Peers {
             Props.empty());
   }
 
-  @Override
-  public Optional<String> refusalOfQuotas() {
-    return node.versionRefusal(6, "a quota");
-  }
-
   private void noteFiles(Directory.Node other) {
     other.roles().stream()
         .filter(role -> role.matches(FILES + "[0-9]{1,9}"))
@@ -108,7 +103,7 @@ final class MasterHost implements Peers {
   private Behavior<?> begin(Masters.Run run) {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
     MasterRun own = new MasterRun(run, node.network());
-    return Master.create(
+    return BatchQueue.create(
         new Setup(
             settings,
             own,

@@ -24,6 +24,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -222,6 +223,61 @@ class ObjectsTest {
             .contains(
                 "HTTP/1.1 200 OK", "Content-Type: " + type, "Content-Security-Policy: sandbox");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 200_000})
+  void anEntryOfADeltaLogKeepsItsBytes(int size) throws IOException {
+    String key = "t/_delta_log/00000000000000000001.json";
+    String text = "a".repeat(size);
+    String other = "b".repeat(size);
+    ports.put(key, text);
+    ports.put("other", other);
+    String upload =
+        ports.s3.createMultipartUpload(it -> it.bucket(ports.bucket).key(key)).uploadId();
+    String etag =
+        ports
+            .s3
+            .uploadPart(
+                it -> it.bucket(ports.bucket).key(key).uploadId(upload).partNumber(1),
+                RequestBody.fromString(other))
+            .eTag();
+    CompletedPart part = CompletedPart.builder().partNumber(1).eTag(etag).build();
+
+    assertRefused("PreconditionFailed", () -> ports.put(key, other));
+    assertRefused("PreconditionFailed", () -> ports.put(key, ""));
+    assertRefused(
+        "PreconditionFailed",
+        () ->
+            ports.s3.completeMultipartUpload(
+                it ->
+                    it.bucket(ports.bucket)
+                        .key(key)
+                        .uploadId(upload)
+                        .multipartUpload(all -> all.parts(part))));
+    assertThat(ports.raw("PUT " + ports.path(key), "", "x-amz-copy-source: " + ports.path("other")))
+        .contains("PreconditionFailed", "a committed version");
+    ports.put(key, text);
+    assertThat(ports.text(key)).isEqualTo(text);
+
+    ports.s3.deleteObject(it -> it.bucket(ports.bucket).key(key));
+    await(ports.gfs().writeString(ports.path(key), other));
+    assertRefused("PreconditionFailed", () -> ports.put(key, text));
+    assertThat(
+            ports.raw(
+                "PUT " + ports.path(key),
+                "",
+                "x-amz-copy-source: " + ports.path(key),
+                "x-amz-metadata-directive: REPLACE"))
+        .contains("CopyObjectResult");
+    for (String name :
+        List.of(
+            "_last_checkpoint",
+            "00000000000000000001.checkpoint.parquet",
+            "00000000000000000001.crc")) {
+      ports.put("t/_delta_log/" + name, "old");
+      ports.put("t/_delta_log/" + name, "new");
     }
   }
 }

@@ -18,6 +18,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param bytes what the log tells of; fewer if they are gone
  * @param intact whether all bytes of which the log tells are there and fit their checksums
  */
+@InternalApi
 public record FoundReplica(long handle, long version, byte[] bytes, boolean intact) {
 
   /** The disks that a node may have, by what the names of their files begin with. */
@@ -37,7 +38,6 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
   }
 
   /** Those of one of the {@link #DISKS}. */
-  @InternalApi
   public static List<Long> handles(SimFiles files, String disk) {
     return List.copyOf(new DurableDisk(files, disk).handles());
   }
@@ -53,7 +53,6 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
   }
 
   /** The one of the {@link #DISKS} that has the best replica. */
-  @InternalApi
   public static String disk(SimFiles files, long handle) {
     return DISKS.stream()
         .max(Comparator.comparing(disk -> on(files, disk, handle, false), WORTH))
@@ -61,7 +60,6 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
   }
 
   /** Whether a journal of the node has entries of the replica. */
-  @InternalApi
   public static boolean isInJournal(SimFiles files, long handle) {
     return DISKS.stream().anyMatch(disk -> new DurableDisk(files, disk).isInJournal(handle));
   }
@@ -72,7 +70,6 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
   }
 
   /** The best one after the node's next start. */
-  @InternalApi
   public static FoundReplica replayed(SimFiles files, long handle) {
     return best(files, handle, true);
   }

@@ -5,12 +5,14 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The simulated files of a node, as a chunkserver sees them.
  *
  * @param size bytes that the disk has in all
  */
+@InternalApi
 public record SimulatedFolder(SimFiles files, long size) implements ChunkFiles {
 
   private interface Access<T> {

@@ -9,7 +9,6 @@ import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.OperatorMessage.Balance;
 import java.time.Duration;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Rebalancing (§4.3), in rounds: the master measures how full the chunkservers are, moves replicas
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>By itself it makes one move at a time for each chunkserver, and leaves differences of less
  * than a chunk's size alone. While an operator asks, it moves as fast as it repairs.
  */
-@InternalApi
 public final class Balancer {
 
   /** For how long a request holds; a command that is stopped asks no more. */

@@ -5,10 +5,8 @@ import dev.troupe.gfs.master.metadata.ChunkTable;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.TableSweep;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Goes through all chunks a part at a time, again and again. */
-@InternalApi
 public final class ChunkSweep {
 
   /** Chunks in a part: clients wait a few milliseconds for it. */

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Gives chunks the replicas that they miss, those with the fewest first, and takes away those that
@@ -22,7 +21,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <p>The master looks at a chunk when its replicas have changed, and at all others in a slow sweep.
  */
-@InternalApi
 public final class Copies {
 
   /** Chunks of each urgency that are tried in vain, after a version has ended and in a tick. */

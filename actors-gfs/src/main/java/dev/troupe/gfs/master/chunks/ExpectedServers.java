@@ -4,14 +4,12 @@ import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The chunkservers that the cluster knows, but that have sent this master no heartbeat yet. A
  * master may be elected long before its cluster has formed, so {@code start-wait} alone would let
  * it acknowledge the first writes with the one replica on its own node.
  */
-@InternalApi
 public final class ExpectedServers {
   private final long suspectNanos;
 

@@ -8,10 +8,8 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.net.Address;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Collects replicas that belong to no chunk (§4.4), are stale (§4.5) or damaged (§5.2). */
-@InternalApi
 public final class Garbage {
 
   /** The number of the questions for which nothing waits. Other orders count from above it. */

@@ -3,10 +3,8 @@ package dev.troupe.gfs.master.chunks;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.metadata.HiddenName;
 import java.util.Collection;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides which files and replicas are garbage (§4.4). */
-@InternalApi
 public final class GarbageRules {
 
   /** More than the clocks of two masters differ, unless one of them is wrong. */

@@ -16,10 +16,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides when a lease can be granted, and when a chunk may move to a new version (§3.1). */
-@InternalApi
 public final class LeaseRules {
 
   private LeaseRules() {}
@@ -53,7 +51,7 @@ public final class LeaseRules {
               : "a published file is never changed";
       return Optional.of(new Refused(ask.id(), Refusal.BAD_REQUEST, text));
     }
-    return SnapshotRules.refusalOfOlderClient(file, ask.id(), ask.knowsOrigins());
+    return Optional.empty();
   }
 
   /**

@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tracks each chunk's lease (§3.1), and the clients that wait for one. */
-@InternalApi
 public final class Leases {
 
   private final GfsSettings settings;

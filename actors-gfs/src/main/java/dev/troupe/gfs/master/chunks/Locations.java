@@ -12,13 +12,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Compares who should have a chunk, by the operation log, with who has reported it: which holders
  * are only away, which count, and when a chunk is lost.
  */
-@InternalApi
 public final class Locations {
   private final GfsSettings settings;
   private final Servers servers;
@@ -159,8 +157,7 @@ public final class Locations {
   }
 
   /**
-   * Logs the holders of a chunk that an older master has settled without naming them, once they
-   * have reported.
+   * Logs the holders of a chunk that was settled without naming them, once they have reported.
    *
    * @return whether there was something to log
    */

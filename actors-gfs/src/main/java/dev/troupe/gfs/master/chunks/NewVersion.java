@@ -12,7 +12,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One change of a chunk's version. There is one before each lease (§3.1), and whenever its set of
@@ -42,7 +41,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <p>{@link Versions} takes it through these steps.
  */
-@InternalApi
 public final class NewVersion {
 
   /** What is waited for. */

@@ -14,14 +14,12 @@ import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps one life of the master from using a handle, file id or version again. Its log may be an
  * older copy, and the chunkservers and clients that know later numbers may be away. So no life just
  * counts on.
  */
-@InternalApi
 public final class Numbering {
 
   /** A life skips up to a millionth of the numbers that are left, so they never run out. */
@@ -54,7 +52,7 @@ public final class Numbering {
     long next = Math.max(state.nextFileId(), state.nextHandle());
     long first = next + 1 + random.nextLong(1 + (Long.MAX_VALUE - next) / SKIPPED_SHARE);
     firstHandle = Math.min(firstHandle, first);
-    // A draft that is forgotten at once moves both counters, in events that every release reads.
+    // A draft that is forgotten at once moves both counters.
     turn.record(new GfsEvent.DraftOpened(first, GfsSettings.LEAST_CHUNK, 1));
     turn.record(new GfsEvent.ChunkAdded(first, first));
     turn.record(new GfsEvent.DraftDropped(first));
@@ -94,7 +92,7 @@ public final class Numbering {
     if (replica.version() > chunk.raised()
         && !replica.torn()
         && takesRecords(turn.state().names().file(chunk.fileId()), chunk)) {
-      turn.record(new GfsEvent.VersionRaised(chunk.handle(), replica.version()));
+      turn.record(new GfsEvent.VersionRaised(chunk.handle(), replica.version(), List.of()));
       turn.record(new GfsEvent.VersionSettled(chunk.handle(), replica.version(), List.of(node)));
     }
   }

@@ -5,10 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Chooses the chunkservers for new replicas (§4.2). */
-@InternalApi
 public final class PlacementRules {
 
   /** Costs of a place, each above all that follow it, and above any load. */

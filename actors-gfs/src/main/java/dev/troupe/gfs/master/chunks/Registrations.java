@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,9 +25,8 @@ import org.slf4j.LoggerFactory;
  * thousand chunkservers that find a new master fill neither its queue nor its heap. Their replicas
  * count from the last part on.
  *
- * <p>A chunkserver with very few replicas, or of release 0.2, sends its parts unasked.
+ * <p>A chunkserver with very few replicas sends them unasked.
  */
-@InternalApi
 public final class Registrations {
 
   /** Chunkservers whose next part is on its way. Clients wait for as many parts. */
@@ -44,9 +42,6 @@ public final class Registrations {
 
     /** Replicas whose handles the operation log has not given out. */
     int foreign;
-
-    /** The next part that is taken of those that come unasked. */
-    int nextPart;
 
     int round;
     long after = Long.MIN_VALUE;
@@ -83,16 +78,15 @@ public final class Registrations {
       turn.send(known.address, new Registered(self, known.life));
       return;
     }
-    Joining one = part.part() <= 0 ? begin(part, known) : get(part.server().node(), part.life());
+    Joining one = part.part() < 0 || (part.part() == 0 && part.last()) ? begin(part, known) : null;
     if (one == null) {
       return;
     }
     one.heardNanos = turn.nanos();
     if (part.part() < 0) {
       offered(turn, one, -part.part());
-    } else if (part.part() == 0 || part.part() == one.nextPart) {
-      one.nextPart = part.part() + 1;
-      take(turn, one, part.replicas(), part.last());
+    } else {
+      take(turn, one, part.replicas(), /* last= */ true);
     }
     askMore(turn);
   }
@@ -126,7 +120,7 @@ public final class Registrations {
     if (!asked.contains(one)) {
       waiting.add(one);
     }
-    // Without an answer it would take this master for one that does not ask.
+    // Without an answer some chunkservers would send all their replicas unasked.
     turn.send(one.server.address, new ReportWanted(self, one.server.life, one.round, one.after, 0));
   }
 

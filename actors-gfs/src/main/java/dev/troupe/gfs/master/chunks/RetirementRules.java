@@ -7,10 +7,8 @@ import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides when a chunkserver retires, and what its chunks need before they go on without it. */
-@InternalApi
 public final class RetirementRules {
   private static final Pattern NODE = Pattern.compile("\\P{Cntrl}{1,255}");
 

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes the chunks from chunkservers that retire. {@link Copies} makes the replicas that the
@@ -30,7 +29,6 @@ import org.apache.pekko.annotation.InternalApi;
  * them, see {@link NewVersion}; and {@link ChunkHolders#mayBeMember} keeps the server from becoming
  * one again.
  */
-@InternalApi
 public final class Retirements {
 
   /** Chunks that are tried after a version has ended; a tick tries a part of a sweep. */

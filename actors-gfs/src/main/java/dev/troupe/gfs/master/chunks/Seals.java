@@ -13,7 +13,6 @@ import dev.troupe.gfs.master.metadata.Turn;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Seals the files of records in a tree before its snapshot. §3.4 only revokes their leases, but a
@@ -23,7 +22,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <p>The client repeats its request until all files are sealed. None gets a lease meanwhile.
  */
-@InternalApi
 public final class Seals {
 
   private static final class Closed {

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The master's record of one chunkserver, from its reports and heartbeats. */
-@InternalApi
 public final class Server {
 
   /** How often a chunkserver is told of the same garbage; it may miss a message. */

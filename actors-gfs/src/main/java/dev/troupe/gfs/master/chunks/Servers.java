@@ -13,13 +13,11 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The master's table of chunkservers. Locations of chunks come from their reports, and are not
  * stored (§2.6.2).
  */
-@InternalApi
 public final class Servers {
 
   /** Pages of the table that a tick searches for replicas of dropped chunkservers: some ms. */

@@ -5,10 +5,8 @@ import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The chunks that had too few replicas when the master last looked at them. */
-@InternalApi
 public final class UnderReplicatedChunks {
   private final HandleSet below = new HandleSet();
   private final HandleSet lost = new HandleSet();

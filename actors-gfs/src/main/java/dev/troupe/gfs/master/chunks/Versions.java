@@ -26,10 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Brings chunks to new versions, as {@link NewVersion} tells. */
-@InternalApi
 public final class Versions {
 
   /** In an order for a chunkserver that has gone: should it return, it refuses. */

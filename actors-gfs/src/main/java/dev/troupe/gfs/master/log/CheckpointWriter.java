@@ -12,7 +12,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.DeleteMessagesFailure;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.DeleteSnapshotsFailure;
@@ -27,7 +26,6 @@ import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
  * they replace. It is sent a {@link LogPosition} for each snapshot of the master, and passes over
  * those that come while it works. A failure leaves the last checkpoint and the log behind it whole.
  */
-@InternalApi
 public final class CheckpointWriter {
 
   /** One event of the log for so many files and chunks, so that their cost does not grow. */
@@ -78,9 +76,7 @@ public final class CheckpointWriter {
 
   /** The last checkpoint is looked up each time, since a save that has failed may have landed. */
   private Behavior<Object> onMarked(LogPosition at) {
-    if (!at.state().isUpgraded()) {
-      return waitingForStandbys(at.sequence());
-    }
+
     if (at.state().snapshot() != null) {
       return Behaviors.same();
     }

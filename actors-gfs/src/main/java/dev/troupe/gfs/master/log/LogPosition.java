@@ -2,14 +2,12 @@ package dev.troupe.gfs.master.log;
 
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.metadata.Metadata;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The master's state after a durable event of its operation log.
  *
  * @param sequence the number of that event; 0 before the first
  */
-@InternalApi
 public record LogPosition(Metadata state, long sequence) {
 
   /**

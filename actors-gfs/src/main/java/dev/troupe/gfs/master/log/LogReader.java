@@ -3,7 +3,7 @@ package dev.troupe.gfs.master.log;
 import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint;
+import dev.troupe.gfs.migration.WholeCheckpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

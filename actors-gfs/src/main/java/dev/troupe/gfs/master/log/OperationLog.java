@@ -7,7 +7,6 @@ import java.time.Duration;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SnapshotMetadata;
@@ -21,7 +20,6 @@ import scala.Option;
  * they send the plugins the messages that it would send. The answers come to the calling actor,
  * whose path lets the replicated journal refuse the writes of a deposed master.
  */
-@InternalApi
 public final class OperationLog {
   /** The persistence id of the events, and of the snapshots that a replay begins at. */
   public static final String EVENTS = "gfs-master";

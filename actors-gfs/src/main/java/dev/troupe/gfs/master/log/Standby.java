@@ -16,14 +16,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Follows the operation log on each node that may become the master, like the paper's shadow master
  * (§5.1.3), but answers no clients. A new master begins with its state, and so reads next to
  * nothing. While that master lives the standby rests, and shares its state.
  */
-@InternalApi
 public final class Standby {
 
   /** Only GFS sends these. */

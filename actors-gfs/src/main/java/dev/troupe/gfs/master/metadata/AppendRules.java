@@ -12,14 +12,12 @@ import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.util.List;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides on changes to an existing plain file. Its writer works on a draft that begins as a
  * snapshot of it, so readers see nothing before the end, and a writer that dies leaves nothing to
  * repair.
  */
-@InternalApi
 public final class AppendRules {
 
   private AppendRules() {}

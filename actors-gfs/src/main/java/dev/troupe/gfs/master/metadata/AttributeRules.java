@@ -13,10 +13,8 @@ import dev.troupe.gfs.protocol.PackMessage;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides on requests that set the attributes or the replication of a file or folder. */
-@InternalApi
 public final class AttributeRules {
   private static final int MOST_PERMISSION = 07777;
 

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
-import org.pcollections.TreePSet;
 
 /**
  * The head of a checkpoint (§2.6.3). It is saved after all its pieces, so a checkpoint that has one
@@ -20,7 +18,6 @@ import org.pcollections.TreePSet;
  * @param handleBounds as {@link GivenHandles#bounds()}
  */
 @Growing
-@InternalApi
 public record Checkpoint(
     int pieces,
     List<Integer> rows,
@@ -114,10 +111,10 @@ public record Checkpoint(
     Namespace names = new Namespace(new Tables(List.of(tables), nodes));
     return new Metadata(
         names,
-        GivenAnswers.of(all.stream().flatMap(piece -> piece.answers().stream()).toList()),
-        TreePSet.from(retiring),
+        all.stream().flatMap(piece -> piece.answers().stream()).toList(),
+        retiring,
         lastFileId,
-        GivenHandles.of(handleBounds, lastHandle, names),
-        true);
+        lastHandle,
+        handleBounds);
   }
 }

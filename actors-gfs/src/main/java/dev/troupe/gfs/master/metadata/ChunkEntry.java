@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.kryo.KryoMessage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A chunk as the master remembers it; where it is, the chunkservers know (§2.6.2).
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  *     with this version or a higher one has every byte that was acknowledged, see {@code
  *     NewVersion}
  */
-@InternalApi
 public record ChunkEntry(long handle, long fileId, int index, long raised, long settled)
     implements KryoMessage {
 

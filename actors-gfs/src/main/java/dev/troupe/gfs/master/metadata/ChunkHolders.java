@@ -3,7 +3,6 @@ package dev.troupe.gfs.master.metadata;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The logged facts about chunkservers: which hold each chunk, and which retire. The holders are the
@@ -13,7 +12,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>Beyond §2.6.2: clients are still sent only to those that have reported a replica. But a
  * chunkserver that is down reports nothing, and the master must know what is missing with it.
  */
-@InternalApi
 public final class ChunkHolders {
   private final Tables tables;
   private final SortedSet<String> retiring;
@@ -23,7 +21,7 @@ public final class ChunkHolders {
     this.retiring = retiring;
   }
 
-  /** Names of nodes; none for a new chunk, and for one that an older master has settled. */
+  /** Names of nodes; none for a new chunk, and for one that was settled without naming them. */
   public List<String> of(ChunkEntry chunk) {
     return ChunkTable.holders(tables, chunk.handle());
   }

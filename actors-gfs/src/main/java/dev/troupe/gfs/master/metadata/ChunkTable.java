@@ -6,13 +6,11 @@ import dev.troupe.gfs.common.Unpacker;
 import dev.troupe.gfs.master.metadata.Tables.Table;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rows of chunks in {@link Tables}. A chunk lives while a file has it. The row names that file,
  * or counts the files that share the chunk after a snapshot (§3.4).
  */
-@InternalApi
 public final class ChunkTable {
 
   /**

@@ -4,7 +4,6 @@ import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A rule's result for one request: the events to log, and the answer.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param events for the operation log
  * @param answer to the client, once they are durable
  */
-@InternalApi
 public record Decision(List<GfsEvent> events, GfsMessage.Answer answer) {
 
   public static Decision done(long id, GfsEvent... events) {

@@ -21,10 +21,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides on requests that delete, restore or purge. A deleted file gets a hidden name (§4.4). */
-@InternalApi
 public final class DeletionRules {
 
   /** Hidden names in one answer or event; with their paths they stay below 1 MiB. */

@@ -7,13 +7,11 @@ import dev.troupe.gfs.common.FolderRow;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A file in one state of the master. It looks up its path and its chunks only when it is asked for
  * them, so it costs the same at any depth and size.
  */
-@InternalApi
 public final class FileEntry {
   private final FileRow row;
   private final Namespace names;

@@ -13,10 +13,8 @@ import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides on requests that create or publish files. */
-@InternalApi
 public final class FileRules {
 
   private FileRules() {}

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 import org.pcollections.AmortizedPQueue;
 import org.pcollections.PQueue;
 import org.pcollections.TreePMap;
@@ -19,7 +18,6 @@ import org.pcollections.TreePMap;
  * <p>An answer is kept for some minutes, which is longer than a client repeats itself, and fewer of
  * them than would matter to the heap. The last ones are always kept.
  */
-@InternalApi
 public final class GivenAnswers {
 
   static final long KEPT_MILLIS = 5 * 60_000L;

@@ -23,8 +23,7 @@ record GivenHandles(List<Long> bounds, long last) {
   static final int HALF = 32;
 
   /**
-   * @param bounds empty in a checkpoint of a release that has one range for a log. During an
-   *     upgrade such a master may have taken over chunks of several ranges
+   * @param bounds empty if a checkpoint has none: one range then covers all chunks that are there
    */
   static GivenHandles of(List<Long> bounds, long last, Namespace names) {
     if (!bounds.isEmpty()) {

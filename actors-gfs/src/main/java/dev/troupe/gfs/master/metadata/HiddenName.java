@@ -3,7 +3,6 @@ package dev.troupe.gfs.master.metadata;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
 import java.util.HexFormat;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The name that a deleted file or folder has until it is collected (§4.4).
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param path that it had
  * @param millis when it was deleted
  */
-@InternalApi
 public record HiddenName(long id, String path, long millis) {
 
   /** No path has it, and it sorts before all that a path has. */

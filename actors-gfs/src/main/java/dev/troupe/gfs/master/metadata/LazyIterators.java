@@ -6,13 +6,11 @@ import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Iterators that do no work before they are asked. The iterator of a {@code Stream} would take in
  * all that a {@code flatMap} gives, which here may be millions of rows. No element is null.
  */
-@InternalApi
 public final class LazyIterators {
 
   private LazyIterators() {}

@@ -17,13 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides on a {@link FolderMerge}. It is logged as ordinary deletions and renames, which are
- * durable together, so a master of an earlier release can replay it.
+ * durable together.
  */
-@InternalApi
 public final class MergeRules {
 
   /** Every other client waits meanwhile, and all events go into one write of the log. */

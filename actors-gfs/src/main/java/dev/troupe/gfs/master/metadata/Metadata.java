@@ -7,14 +7,12 @@ import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.annotation.InternalApi;
 import org.pcollections.TreePSet;
 
 /**
  * The master's durable state, as its operation log builds it (§2.6.3). Immutable, so that a
  * checkpoint can be written while the master goes on.
  */
-@InternalApi
 public final class Metadata {
 
   public static final Metadata EMPTY = numberedFrom(0);
@@ -24,34 +22,28 @@ public final class Metadata {
   private final TreePSet<String> retiring;
   private final long lastFileId;
   private final GivenHandles handles;
-  private final boolean upgraded;
+
   private final SnapshotUnderWay snapshot;
 
-  Metadata(
-      Namespace names,
-      GivenAnswers answers,
-      TreePSet<String> retiring,
-      long lastFileId,
-      GivenHandles handles,
-      boolean upgraded) {
-    this(names, answers, retiring, lastFileId, handles, upgraded, null);
-  }
-
-  /** Of a log with one range of handles. */
+  /**
+   * The state that a checkpoint holds.
+   *
+   * @param handleBounds as {@link GivenHandles#bounds()}
+   */
   public Metadata(
       Namespace names,
-      GivenAnswers answers,
-      TreePSet<String> retiring,
+      List<GivenAnswers.Given> answers,
+      List<String> retiring,
       long lastFileId,
       long lastHandle,
-      boolean upgraded) {
+      List<Long> handleBounds) {
     this(
         names,
-        answers,
-        retiring,
+        GivenAnswers.of(answers),
+        TreePSet.from(retiring),
         lastFileId,
-        GivenHandles.of(List.of(), lastHandle, names),
-        upgraded);
+        GivenHandles.of(handleBounds, lastHandle, names),
+        null);
   }
 
   private Metadata(
@@ -60,7 +52,6 @@ public final class Metadata {
       TreePSet<String> retiring,
       long lastFileId,
       GivenHandles handles,
-      boolean upgraded,
       SnapshotUnderWay snapshot) {
     this.snapshot = snapshot;
     this.names = names;
@@ -68,12 +59,11 @@ public final class Metadata {
     this.retiring = retiring;
     this.lastFileId = lastFileId;
     this.handles = handles;
-    this.upgraded = upgraded;
   }
 
   /** Nothing yet; handles and file ids are counted from this number. */
   private static Metadata numberedFrom(long base) {
-    return new Metadata(Namespace.EMPTY, GivenAnswers.EMPTY, TreePSet.empty(), base, base, false);
+    return new Metadata(Namespace.EMPTY, List.of(), List.of(), base, base, List.of());
   }
 
   /**
@@ -109,11 +99,6 @@ public final class Metadata {
 
   public GivenAnswers answers() {
     return answers;
-  }
-
-  /** Whether no node of release 0.2 is left, so that the log may have what those cannot read. */
-  public boolean isUpgraded() {
-    return upgraded;
   }
 
   /** Null unless the names of a large tree are being copied. */
@@ -163,9 +148,9 @@ public final class Metadata {
     if (event instanceof GfsEvent.Answered answered) {
       GivenAnswers.Key key = new GivenAnswers.Key(answered.node(), answered.actor(), answered.id());
       GivenAnswers more = answers.with(new GivenAnswers.Given(key, millis, answered.answer()));
-      return new Metadata(names, more, retiring, lastFileId, handles, upgraded, snapshot);
-    } else if (event instanceof GfsEvent.Upgraded) {
-      return new Metadata(names, answers, retiring, lastFileId, handles, true, snapshot);
+      return new Metadata(names, more, retiring, lastFileId, handles, snapshot);
+    } else if (event instanceof GfsEvent.Obsolete) {
+      return this;
     } else if (event instanceof GfsEvent.Sharing sharing) {
       return SharingEvents.after(this, sharing, millis);
     } else if (event instanceof GfsEvent.PackEvent packing) {
@@ -260,7 +245,7 @@ public final class Metadata {
    * @param rest null after the last
    */
   Metadata withSnapshot(Namespace newNames, long newLastFileId, SnapshotUnderWay rest) {
-    return new Metadata(newNames, answers, retiring, newLastFileId, handles, upgraded, rest);
+    return new Metadata(newNames, answers, retiring, newLastFileId, handles, rest);
   }
 
   /** With a draft that begins with so many bytes of a file, whose chunks it shares. */
@@ -305,7 +290,7 @@ public final class Metadata {
   }
 
   private Metadata with(Namespace newNames) {
-    return new Metadata(newNames, answers, retiring, lastFileId, handles, upgraded, snapshot);
+    return new Metadata(newNames, answers, retiring, lastFileId, handles, snapshot);
   }
 
   Metadata withLastFileId(long fileId) {
@@ -313,10 +298,10 @@ public final class Metadata {
   }
 
   private Metadata counted(long fileId, GivenHandles given) {
-    return new Metadata(names, answers, retiring, fileId, given, upgraded, snapshot);
+    return new Metadata(names, answers, retiring, fileId, given, snapshot);
   }
 
   private Metadata withRetiring(TreePSet<String> nodes) {
-    return new Metadata(names, answers, nodes, lastFileId, handles, upgraded, snapshot);
+    return new Metadata(names, answers, nodes, lastFileId, handles, snapshot);
   }
 }

@@ -10,7 +10,6 @@ import dev.troupe.gfs.master.metadata.Tables.Table;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The names and the files behind them (§4.1). Immutable; {@link NamespaceEditor} makes the next.
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>Unlike the paper's table of full paths, ours has a row for each name in its folder. So a
  * folder is renamed or hidden by the change of one row, whatever is in it.
  */
-@InternalApi
 public final class Namespace {
 
   /**

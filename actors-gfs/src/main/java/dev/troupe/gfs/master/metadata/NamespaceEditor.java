@@ -11,13 +11,11 @@ import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.Tables.Table;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes the next {@link Namespace} from one. It carries out what the rules have decided, and does
  * not check that again.
  */
-@InternalApi
 public final class NamespaceEditor {
   private Namespace names;
 

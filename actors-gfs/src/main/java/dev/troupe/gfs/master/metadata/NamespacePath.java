@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.kryo.KryoMessage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An absolute path as a key of the full-path table (§4.1). What is in one folder stands together
@@ -10,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param folder the path of the folder that it is in; empty for the root folder
  * @param name the last part; empty for the root itself
  */
-@InternalApi
 public record NamespacePath(String folder, String name)
     implements Comparable<NamespacePath>, KryoMessage {
 

@@ -7,10 +7,8 @@ import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides on requests that make folders, or rename or remove a path (§4.1). */
-@InternalApi
 public final class NamespaceRules {
 
   private NamespaceRules() {}
@@ -34,7 +32,7 @@ public final class NamespaceRules {
         : Decision.done(ask.id(), new GfsEvent.FolderMade(text));
   }
 
-  /** Deletes as release 0.2 does; {@link DeletionRules#delete} may hide instead. */
+  /** Deletes for good, in one step; {@link DeletionRules#delete} may hide instead. */
   public static Decision delete(Namespace names, Delete ask) {
     String text = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(text);

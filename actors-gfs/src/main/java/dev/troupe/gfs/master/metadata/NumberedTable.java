@@ -1,10 +1,8 @@
 package dev.troupe.gfs.master.metadata;
 
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Files by their ids, or chunks by their handles, as they were when it was made. */
-@InternalApi
 public final class NumberedTable<V> {
   private final PackedTable table;
   private final Function<PackedTable.Row, V> read;

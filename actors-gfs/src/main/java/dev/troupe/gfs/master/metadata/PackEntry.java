@@ -2,7 +2,6 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The use of a pack's chunk. The pack is also a file without a path, which owns that chunk.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param length the end of the last range that was ever published
  * @param liveBytes of the files that are not forgotten yet; a range that several share counts once
  */
-@InternalApi
 public record PackEntry(long id, boolean open, boolean ofCompaction, int length, int liveBytes) {
 
   static PackEntry unpack(PackedTable.Row row) {

@@ -7,10 +7,8 @@ import dev.troupe.gfs.master.metadata.Tables.Table;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The rows of packs in {@link Tables}, and the index from a pack to its files. */
-@InternalApi
 public final class PackTable {
 
   private PackTable() {}

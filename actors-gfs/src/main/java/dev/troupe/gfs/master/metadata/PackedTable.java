@@ -5,14 +5,12 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An immutable table, sorted by a number and then a name: a B-tree whose leaves are byte arrays
  * ({@link PackedPage}). A row costs a few bytes and no object. A change copies one page and the
  * branches above it, and shares all else with the table before.
  */
-@InternalApi
 public final class PackedTable {
   static final byte[] NONE = new byte[0];
   static final PackedTable EMPTY = new PackedTable(NONE, 0, 0);

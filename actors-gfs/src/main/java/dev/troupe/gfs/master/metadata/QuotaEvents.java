@@ -7,10 +7,8 @@ import dev.troupe.gfs.master.metadata.QuotaTable.Charge;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Keeps the {@link QuotaTable} in step with each event that changes the names. */
-@InternalApi
 public final class QuotaEvents {
 
   private QuotaEvents() {}

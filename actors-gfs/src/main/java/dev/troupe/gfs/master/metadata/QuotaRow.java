@@ -4,7 +4,6 @@ import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.common.FolderRow.Totals;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A quota as it is stored. What lies in its folder is not here, since the folder counts that. A
@@ -15,7 +14,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param staged the sum of the folders elsewhere that are charged to it
  * @param deleted the sum of the deletions that are charged to it
  */
-@InternalApi
 public record QuotaRow(String path, long bytes, long files, Totals staged, Totals deleted) {
 
   static QuotaRow none(String path) {

@@ -11,14 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The quotas of one {@link Namespace}, and what is charged to them from outside their folders:
  * staging folders and deletions. Immutable. All rows are found by paths, so a look-up takes time
  * for each part of its path, and none for the files.
  */
-@InternalApi
 public record QuotaTable(Namespace names) {
 
   /** By path: a {@link QuotaRow}. */

@@ -20,10 +20,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Answers the requests that only read the namespace. */
-@InternalApi
 public final class Reads {
 
   /** Files or chunks in one answer, at most. */
@@ -92,10 +90,7 @@ public final class Reads {
       characters += text.length() + 1 + next.name().length;
       page.add(Namespace.Entry.unpack(next.value()));
     }
-    byte[] rows = pack(names, path, page);
-    return ask.takesRows()
-        ? new GfsMessage.Rows(ask.id(), rows, rest.hasNext())
-        : new Listing(ask.id(), PackedListing.unpack(rows), rest.hasNext());
+    return new GfsMessage.Rows(ask.id(), pack(names, path, page), rest.hasNext());
   }
 
   /** Why there is nothing at a normal path; empty if there is. */

@@ -1,13 +1,10 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Snapshot;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Snapshots and copy on write (§3.4).
@@ -17,7 +14,6 @@ import org.apache.pekko.annotation.InternalApi;
  * while the count of references is above one. But a client may remember the chunk as that of a file
  * which has left it, and would then read another file's bytes.
  */
-@InternalApi
 public final class SnapshotRules {
 
   private SnapshotRules() {}
@@ -68,15 +64,5 @@ public final class SnapshotRules {
     return index <= last
         && file.chunks().get(index) == handle
         && !(index == last && needsCopy(file));
-  }
-
-  /** An older client would find no records in a snapshot, and append some that nobody finds. */
-  public static Optional<Refused> refusalOfOlderClient(
-      FileEntry file, long id, boolean knowsOrigins) {
-    return !knowsOrigins && file != null && file.kind() == FileKind.RECORDS && file.origin() != 0
-        ? Optional.of(
-            new Refused(
-                id, Refusal.BAD_REQUEST, "a snapshot of a file of records needs a newer client"))
-        : Optional.empty();
   }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.gfs.master.metadata;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * The snapshot of a large tree, while its names are copied. The paper locks the tree for that time
  * (§4.1). We keep the immutable names of the snapshot's moment instead, so nobody waits. Their
@@ -14,7 +12,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param copyId the top folder of the copy
  * @param next null when all is copied
  */
-@InternalApi
 public record SnapshotUnderWay(
     GivenAnswers.Key request,
     NamespacePath to,

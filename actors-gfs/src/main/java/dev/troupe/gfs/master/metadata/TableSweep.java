@@ -3,10 +3,8 @@ package dev.troupe.gfs.master.metadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Goes through one of the master's tables a part at a time, again and again. */
-@InternalApi
 public final class TableSweep {
 
   private final int most;

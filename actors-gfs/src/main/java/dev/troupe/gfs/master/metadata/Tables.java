@@ -3,13 +3,11 @@ package dev.troupe.gfs.master.metadata;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The packed tables with the master's rows for all files and chunks. Immutable. {@link Namespace}
  * and {@link ChunkTable} know what the rows mean, and a checkpoint copies their pages.
  */
-@InternalApi
 public final class Tables {
 
   /** Checkpoints name a table by its position here. */

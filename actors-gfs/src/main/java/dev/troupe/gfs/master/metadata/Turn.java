@@ -1,8 +1,10 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
-import dev.troupe.gfs.common.Bundles;
+import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
@@ -10,13 +12,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Collects the events and answers of one batch of the master. Each message sees what those before
  * it have changed, the events are written together, and nothing is sent before they are durable.
  */
-@InternalApi
 public final class Turn {
 
   /** Checkpoints are taken by the number of batches, so this bounds what a recovery replays. */
@@ -85,14 +85,26 @@ public final class Turn {
   public void sendAll(Network network) {
     Map<Address, List<Answer>> bundled = new LinkedHashMap<>();
     for (Letter letter : letters) {
-      if (Bundles.takes(letter.to(), letter.message())) {
-        bundled
-            .computeIfAbsent(letter.to(), to -> new ArrayList<>())
-            .add((Answer) letter.message());
+      if (isSmallAnswer(letter.message())) {
+        List<Answer> bundle = bundled.computeIfAbsent(letter.to(), to -> new ArrayList<>());
+        bundle.add((Answer) letter.message());
+        if (bundle.size() == GfsLimits.MAX_BUNDLE) {
+          network.send(letter.to(), new GfsMessage.Answers(bundled.remove(letter.to())));
+        }
       } else {
         network.send(letter.to(), letter.message());
       }
     }
-    bundled.forEach((to, all) -> Bundles.ofAnswers(all, message -> network.send(to, message)));
+    bundled.forEach(
+        (to, all) -> network.send(to, all.size() == 1 ? all.get(0) : new GfsMessage.Answers(all)));
+  }
+
+  /** Listings are large enough to travel alone. */
+  private static boolean isSmallAnswer(KryoMessage message) {
+    return message instanceof GfsMessage.Done
+        || message instanceof GfsMessage.Status
+        || message instanceof GfsMessage.Leased
+        || (message instanceof ObjectMessage.ObjectFound found && found.chunks().size() <= 1)
+        || (message instanceof GfsMessage.Places places && places.chunks().size() <= 1);
   }
 }

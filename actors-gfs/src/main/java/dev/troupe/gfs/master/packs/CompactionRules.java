@@ -8,13 +8,11 @@ import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Chooses the packs whose files move into one new pack. A compaction frees more bytes than it
  * copies, or makes one chunk of many, so none follows from another for ever.
  */
-@InternalApi
 public final class CompactionRules {
 
   /** So many small packs are worth merging. Each has less than this part of a pack's size. */

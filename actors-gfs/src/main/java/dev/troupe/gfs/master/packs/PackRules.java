@@ -6,7 +6,6 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
-import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.Decision;
@@ -22,14 +21,11 @@ import dev.troupe.gfs.protocol.PackMessage.MovePacked;
 import dev.troupe.gfs.protocol.PackMessage.OpenPack;
 import dev.troupe.gfs.protocol.PackMessage.PublishPacked;
 import dev.troupe.gfs.protocol.PackMessage.Unpack;
-import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides on the requests by which small files enter and leave packs. */
-@InternalApi
 public final class PackRules {
 
   private static final String CLOSED = "the file was given up, or is published already";
@@ -139,20 +135,6 @@ public final class PackRules {
   /** A large snapshot may have yet to copy files that were in the pack when it began. */
   static boolean isGarbage(Metadata state, PackEntry pack) {
     return !pack.open() && pack.liveBytes() == 0 && state.snapshot() == null;
-  }
-
-  /**
-   * Whether a client reads packed files. An earlier one would take the pack's start for the file.
-   */
-  public static boolean isKnownTo(Address client) {
-    return client.actor().startsWith(Bundles.PACK_CLIENT);
-  }
-
-  public static Refused refusalOfOlderClient(long id) {
-    return new Refused(
-        id,
-        Refusal.BAD_REQUEST,
-        "the file shares its chunk with other small files, which needs a newer client");
   }
 
   static boolean isOpen(Metadata state, long packId) {

@@ -4,23 +4,21 @@ import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.common.SharedName;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.TableSweep;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.protocol.PackMessage;
-import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Opens packs once all nodes can read them, closes those whose writer is silent, and drops those
- * without files. No writer closes its pack, because other clients may still publish what it wrote.
+ * Opens packs, closes those whose writer is silent, and drops those without files. No writer closes
+ * its pack, because other clients may still publish what it wrote.
  */
-@InternalApi
 public final class Packs {
 
   /** Packs that a tick looks at. */
@@ -83,10 +81,12 @@ public final class Packs {
     if (!(decision.answer() instanceof PackMessage.StillPacked packed)) {
       return false;
     }
-    Address client = request.replyTo();
+    // Two clients with one name would write the same draft under the same numbers.
+    boolean shared = request.replyTo().actor().startsWith(SharedName.PREFIX);
+    String text = "the file is packed, and a client with a shared name cannot unpack it";
     turn.send(
-        client,
-        PackRules.isKnownTo(client) ? packed : PackRules.refusalOfOlderClient(request.id()));
+        request.replyTo(),
+        shared ? new GfsMessage.Refused(request.id(), Refusal.BAD_REQUEST, text) : packed);
     return true;
   }
 

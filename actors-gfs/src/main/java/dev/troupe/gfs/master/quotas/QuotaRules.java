@@ -29,14 +29,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides what a quota allows. One rule serves all requests: their events are tried out, and they
  * are refused if a use then has grown and is above its limit. So whatever frees room or stays
  * within a folder is allowed, even above the limit.
  */
-@InternalApi
 public final class QuotaRules {
 
   /** Quotas in one answer; with their paths they stay below 1 MiB. */

@@ -20,14 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Applies the {@link QuotaRules} to the master's requests. A draft is in no folder, so this class
  * also counts the full chunks of the drafts for each quota, and stops a writer that could never
  * publish. A new master learns those counts with each writer's next chunk.
  */
-@InternalApi
 public final class Quotas {
 
   private record Draft(Collection<String> quotas, long bytes, long heardNanos) {}

@@ -11,8 +11,9 @@ import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.HeapRules;
-import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterCommand;
+import dev.troupe.gfs.MasterWorld;
+import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Checkpoint;
@@ -57,9 +58,14 @@ class CheckpointsTest {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          world.network().register("client", one -> answers.put(((Answer) one).id(), (Answer) one));
+          world
+              .network()
+              .register(
+                  "client",
+                  message ->
+                      MasterWorld.unbundle(message).forEach(one -> answers.put(one.id(), one)));
           return node(
-              Master.withOwnStandby(
+              BatchQueue.withOwnStandby(
                   new Setup(
                       SETTINGS,
                       network,

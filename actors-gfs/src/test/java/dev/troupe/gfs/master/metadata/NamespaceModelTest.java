@@ -38,7 +38,7 @@ class NamespaceModelTest {
   private final TreeMap<String, List<Long>> model = new TreeMap<>();
 
   private final List<Deletion> deletions = new ArrayList<>();
-  private Metadata state = Metadata.begin(new Random(1)).after(new GfsEvent.Upgraded(), 1);
+  private Metadata state = Metadata.begin(new Random(1));
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})

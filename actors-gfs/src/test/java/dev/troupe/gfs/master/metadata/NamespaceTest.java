@@ -22,6 +22,7 @@ import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.common.PackedListing;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,8 @@ class NamespaceTest {
   }
 
   private Listing list(String path, String after, int most) {
-    return (Listing) Reads.list(state.names(), new ListFolder(null, 1, path, after, most));
+    return PackedListing.of(
+        Reads.list(state.names(), new ListFolder(null, 1, path, after, most, true)));
   }
 
   private List<String> all(String path) {
@@ -294,8 +296,8 @@ class NamespaceTest {
             List.of(
                 new GfsEvent.DraftOpened(draft, 1024, 3),
                 new GfsEvent.ChunkAdded(draft, state.nextHandle()),
-                new GfsEvent.VersionRaised(state.nextHandle(), 1),
-                new GfsEvent.VersionSettled(state.nextHandle(), 1),
+                new GfsEvent.VersionRaised(state.nextHandle(), 1, List.of()),
+                new GfsEvent.VersionSettled(state.nextHandle(), 1, List.of()),
                 new GfsEvent.Answered("n", "c", 7, new Done(7))),
             null));
     Metadata again = WholeCheckpoints.of(state).state();

@@ -2,8 +2,9 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.master.metadata.Tables.Table;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint.File;
-import dev.troupe.gfs.master.metadata.WholeCheckpoint.Folder;
+import dev.troupe.gfs.migration.WholeCheckpoint;
+import dev.troupe.gfs.migration.WholeCheckpoint.File;
+import dev.troupe.gfs.migration.WholeCheckpoint.Folder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -9,10 +9,10 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.common.Bundles;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.common.SharedName;
 import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.metadata.Checkpoint;
@@ -40,14 +40,14 @@ import org.junit.jupiter.api.Test;
 /** The master's rules for packs, without actors. */
 class PackRulesTest {
 
-  private static final Address CLIENT = new Address("n1", "", 0, Bundles.PACK_CLIENT + "1");
-  private static final Address OLDER = new Address("n1", "", 0, Bundles.CLIENT + "1");
+  private static final Address CLIENT = new Address("n1", "", 0, "client");
+
   private static final int SIZE = 8_000;
 
   private boolean full;
 
   private final GfsSettings settings = settings(1_000);
-  private Turn turn = new Turn(Metadata.EMPTY.after(new GfsEvent.Upgraded(), 1), 0, 1);
+  private Turn turn = new Turn(Metadata.EMPTY, 0, 1);
   private Packs packs = new Packs(settings);
 
   private static GfsSettings settings(int mostBytes) {
@@ -188,19 +188,16 @@ class PackRulesTest {
   }
 
   @Test
-  void anOlderClientListsAPackedFileAndIsRefusedItsBytes() {
+  void aPackedFileHasAnOrdinaryRowBeforeItsRangeAndIsReadButNotReopened() {
     long file = put(open(), 5, 10, "/a");
     FileRow row = names().file(file).row();
     byte[] ordinary = row.inPack(0, 0).sized(10, 1, file).pack();
     assertThat(row.pack()).startsWith(ordinary);
 
-    assertThat(answer(new GfsMessage.Stat(OLDER, 1, "/a", true)))
-        .isInstanceOfSatisfying(
-            GfsMessage.Places.class, places -> assertThat(places.chunks()).isEmpty());
-    assertThat(answer(new GfsMessage.Locate(OLDER, 2, file, 0, 1)))
-        .isEqualTo(PackRules.refusalOfOlderClient(2));
-    assertThat(answer(new GfsMessage.Reopen(OLDER, 3, "/a", 0, -1)))
-        .isEqualTo(PackRules.refusalOfOlderClient(3));
+    assertThat(answer(new GfsMessage.Reopen(CLIENT, 3, "/a", 0, -1)))
+        .isInstanceOf(PackMessage.StillPacked.class);
+    assertThat(answer(new GfsMessage.Reopen(CLIENT.of(SharedName.PREFIX + 1), 3, "/a", 0, -1)))
+        .isInstanceOf(GfsMessage.Refused.class);
     assertThat(answer(new GfsMessage.Locate(CLIENT, 4, file, 0, 1)))
         .isInstanceOf(GfsMessage.Places.class);
   }

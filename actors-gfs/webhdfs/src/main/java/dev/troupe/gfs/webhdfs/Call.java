@@ -33,7 +33,7 @@ record Call(Caller caller, Gfs gfs, Optional<String> checked, ActorSystem<?> sys
 
   /**
    * Gives a new file or folder its owner and permission. It is there by now, so the call succeeds
-   * even if somebody has moved it, or a cluster in mid-upgrade refuses attributes.
+   * even if somebody has moved it.
    *
    * @param at the path as it was before
    */

@@ -10,10 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A WebHDFS port. Any node's port answers every request, through its own client of GFS. */
-@InternalApi
 public final class WebHdfsServer implements AutoCloseable {
 
   /**

@@ -10,12 +10,10 @@ import dev.troupe.net.port.PortAccess;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.webhdfs}, read once and checked; {@code reference.conf} says what each key means.
  */
-@InternalApi
 public record WebHdfsSettings(
     boolean enabled,
     HttpPortSettings http,

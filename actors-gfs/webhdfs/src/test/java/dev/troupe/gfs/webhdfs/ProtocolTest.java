@@ -346,4 +346,26 @@ class ProtocolTest {
       assertThat(reader.drain()).isEqualTo(LARGE);
     }
   }
+
+  @Test
+  void anEntryOfADeltaLogKeepsItsBytes() throws IOException {
+    String entry = "/t/_delta_log/00000000000000000000.json";
+    // As fsspec writes a file.
+    Wire.upload(port, "PUT " + entry + "?op=CREATE", "");
+    assertThat(Wire.upload(port, "POST " + entry + "?op=APPEND", "first").status()).isEqualTo(200);
+    await(nodes.gfs().writeString("/t/other", "other"));
+
+    for (Wire.Answer answer :
+        List.of(
+            Wire.upload(port, "PUT " + entry + "?op=CREATE&overwrite=true", "other"),
+            Wire.upload(port, "POST " + entry + "?op=APPEND", "other"),
+            ask("POST " + entry + "?op=TRUNCATE&newlength=1"),
+            ask("POST " + entry + "?op=CONCAT&sources=/t/other"),
+            ask("PUT /t/other?op=RENAME&renameoptions=OVERWRITE&destination=" + entry))) {
+      assertThat(answer.error()).isEqualTo("403 FileAlreadyExistsException");
+      assertThat(answer.body()).contains("a committed version");
+    }
+    assertThat(await(nodes.gfs().readString(entry))).isEqualTo("first");
+    await(nodes.gfs().delete("/t", true));
+  }
 }

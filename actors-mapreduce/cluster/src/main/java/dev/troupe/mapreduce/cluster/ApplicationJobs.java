@@ -11,6 +11,8 @@ import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainDriver;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.net.Daemons;
@@ -46,7 +48,7 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client, E
         () ->
             KeyedWork.of(
                 job.getClass().getName(), inputs, outputFolder, parameters, JobAttachments.NONE),
-        all -> submission().prepare(job, inputs, outputFolder, all, spec -> spec));
+        all -> submission().prepare(job, inputs, outputFolder, all));
   }
 
   CompletionStage<JobStatus> submit(
@@ -110,12 +112,18 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client, E
     return client.whenEnded(job);
   }
 
+  @Override
+  public CompletionStage<JobStatus> forCommand(String chain, DriverCall call) {
+    return client.forDriver(chain, ChainDriver.COMMAND, call);
+  }
+
   JobSubmission submission() {
     return new JobSubmission(
         new GfsJobFiles(gfs, system),
         this,
         JobLoader.of(system.dynamicAccess().classLoader()),
-        JobAttachments.NONE);
+        JobAttachments.NONE,
+        Optional.empty());
   }
 
   CompletionStage<List<String>> outputLines(JobStatus ended) {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 /** Runs an {@link InputCheck} on the cluster's files. */
 record ClusterInput(JobFiles files) implements InputCheck.Source {
 
-  List<String> check(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+  void check(String input, Optional<Class<?>> row, Map<String, String> parameters) {
     LoggedInput listing;
     try {
       listing =
@@ -28,9 +28,9 @@ record ClusterInput(JobFiles files) implements InputCheck.Source {
       if (JobFilesException.isLasting(e) || e.getCause() instanceof InvalidJobException) {
         throw new InvalidJobException(JobFilesException.text(e), e);
       }
-      return List.of(); // the planner asks again
+      return; // the planner asks again
     }
-    return InputCheck.check(listing, row, parameters, this);
+    InputCheck.check(listing, row, parameters, this);
   }
 
   @Override

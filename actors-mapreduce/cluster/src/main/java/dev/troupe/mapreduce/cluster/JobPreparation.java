@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.NativeText;
+import dev.troupe.mapreduce.task.OptionalColumns;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.SideFolders;
 import dev.troupe.mapreduce.task.Split;
@@ -57,12 +58,14 @@ public final class JobPreparation {
 
   /**
    * The job with the bounds that its partitioner needs, if any. For those the job's mapper runs in
-   * this thread, over a few short pieces of the input.
+   * this thread, over a few short pieces of the input. It also checks the job's {@link
+   * OptionalColumns}.
    *
    * @throws java.util.concurrent.CompletionException if the input cannot be read
    */
   public static JobSpec withBounds(JobSpec spec, JobClasses classes, JobFiles files)
       throws IOException, TaskFailure {
+    OptionalColumns.check(spec, classes, LogSource.of(files), new ClusterInput(files));
     if (!KeySample.isNeeded(spec)) {
       return spec;
     }

@@ -10,13 +10,16 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.cluster.driver.DriverTask;
 import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.leftover.FolderLease;
+import dev.troupe.mapreduce.migration.RangedModes;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.PipelineStage;
+import dev.troupe.mapreduce.task.OptionalColumns;
+import dev.troupe.mapreduce.task.ParameterCheck;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
@@ -49,12 +52,6 @@ public record JobSubmission(
 
   private static final long CLEAN_UP_SECONDS = 10;
 
-  /** For an administrator. */
-  public JobSubmission(
-      JobFiles files, Registry registry, JobLoader loader, JobAttachments attachments) {
-    this(files, registry, loader, attachments, Optional.empty());
-  }
-
   /** Waits for a job of a chain. */
   public interface Watch {
     JobStatus untilEnd(JobStatus begun) throws InterruptedException;
@@ -67,26 +64,27 @@ public record JobSubmission(
     CompletionStage<JobStatus> kill(String job);
 
     CompletionStage<JobStatus> whenEnded(String job);
+
+    /** See {@link CommandEntry}. */
+    CompletionStage<JobStatus> forCommand(String chain, DriverCall call);
   }
 
   /** A job that can be submitted under this id. */
   public record Prepared(String id, JobSpec spec) {}
 
-  /**
-   * Describes a job, and brings its attachments into GFS.
-   *
-   * @param adjust may change the job once it is described
-   */
+  /** Describes a job, and brings its attachments into GFS. */
   public Prepared prepare(
-      Job job,
-      List<String> inputs,
-      String output,
-      Map<String, String> parameters,
-      UnaryOperator<JobSpec> adjust) {
+      Job job, List<String> inputs, String output, Map<String, String> parameters) {
     String id = JobPreparation.newId(owner, job.getClass().getName());
     String folder = JobPaths.folder(id);
-    JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
-    return new Prepared(id, uploaded(folder, spec, this::withBounds));
+    JobSpec spec =
+        loader.describeAlone(
+            job,
+            inputs,
+            output,
+            attachments.parameters(folder, parameters),
+            attachments.jar(folder));
+    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), this::withBounds));
   }
 
   /** Describes a chain that the cluster is to run, and brings its attachments into GFS. */
@@ -107,8 +105,8 @@ public record JobSubmission(
             output,
             attachments.parameters(folder, parameters),
             attachments.jar(folder));
-    loader.warnOfChain(spec);
-    return new Prepared(id, uploaded(folder, spec, UnaryOperator.identity()));
+    ParameterCheck.checkNames(chain, parameters);
+    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), UnaryOperator.identity()));
   }
 
   private JobSpec uploaded(String folder, JobSpec spec, UnaryOperator<JobSpec> then) {
@@ -149,7 +147,7 @@ public record JobSubmission(
   /**
    * Runs a chain to its end. An interrupt ends the job that runs, and the chain.
    *
-   * @return see {@link ChainRun#toEnd}
+   * @return that of {@link ChainRun#toEnd}, under the id of the chain's {@link CommandEntry}
    */
   public JobStatus run(
       Chain chain, List<String> inputs, String output, Map<String, String> parameters, Watch watch)
@@ -158,8 +156,29 @@ public record JobSubmission(
     if (!target.startsWith("/")) {
       throw new InvalidJobException("the output must be the path of a folder, not " + output);
     }
+    // A lambda or an anonymous class is called after the class around it.
+    String name =
+        chain
+            .getClass()
+            .getName()
+            .replaceFirst("\\$(\\$Lambda|\\d).*", "")
+            .replaceFirst(".*[.$]", "");
+    return new CommandEntry(registry, owner, name, inputs, target)
+        .during(entry -> run(entry, chain, inputs, target, parameters, watch));
+  }
+
+  private JobStatus run(
+      CommandEntry entry,
+      Chain chain,
+      List<String> inputs,
+      String target,
+      Map<String, String> parameters,
+      Watch watch)
+      throws InterruptedException {
+    ParameterCheck.checkNames(chain.getClass(), parameters);
     String name = chain.getClass().getName();
-    // Tasks know a chain's step by this prefix.
+    // Tasks know a chain's step by this prefix. The id is not the entry's, because the registry
+    // deletes the folder of an ended chain, and a suspended command still needs it.
     String folder = JobPaths.folder("_temporary-" + JobPreparation.newId(owner, name));
     ChainOutput table = new ChainOutput(files, folder, target, inputs, parameters);
     table.checkFree();
@@ -167,16 +186,16 @@ public record JobSubmission(
     try (lease) {
       chargeTo(target, folder);
       attachments.upload(files, folder);
-      ChainRun run = new ChainRun(new OnCluster(folder, table, watch), inputs, folder, parameters);
+      ChainRun run =
+          new ChainRun(
+              new OnCluster(folder, table, watch, Optional.of(entry)), inputs, folder, parameters);
       return loader.call(name, () -> run.toEnd(chain, target));
     } finally {
       cleanUp(files.delete(folder), "delete " + folder);
     }
   }
 
-  /**
-   * A node of release 0.5 does not know the call, and has no quotas. The commit checks them again.
-   */
+  /** Fails only for a full quota. A wrong or forbidden output is refused later, with its cause. */
   private void chargeTo(String output, String folder) {
     files
         .chargeTo(output, folder)
@@ -191,15 +210,17 @@ public record JobSubmission(
 
   /** The files and the commit of a chain whose driver begins the steps itself. */
   public ChainRun.Backend backend(String folder, ChainOutput table) {
-    return new OnCluster(folder, table, begun -> begun);
+    return new OnCluster(folder, table, begun -> begun, Optional.empty());
   }
 
   private final class OnCluster implements ChainRun.Backend {
     private final String folder;
     private final ChainOutput table;
     private final Watch watch;
+    private final Optional<CommandEntry> entry;
 
-    OnCluster(String folder, ChainOutput table, Watch watch) {
+    OnCluster(String folder, ChainOutput table, Watch watch, Optional<CommandEntry> entry) {
+      this.entry = entry;
       this.folder = folder;
       this.table = table;
       this.watch = watch;
@@ -212,9 +233,9 @@ public record JobSubmission(
       JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
       table.check(spec);
       String id =
-          JobPreparation.newId(
-              owner,
-              PipelineStage.is(spec) ? spec.name().split(":", 2)[0] : job.getClass().getName());
+          entry
+              .flatMap(it -> it.stepId(output))
+              .orElseGet(() -> JobPreparation.newId(owner, job.getClass().getName()));
       JobStatus begun = await(registry.submit(id, spec));
       try {
         return watch.untilEnd(begun);
@@ -237,11 +258,6 @@ public record JobSubmission(
     }
 
     @Override
-    public Optional<String> outputForName() {
-      return Optional.of(output()).filter(path -> !path.startsWith(JobPaths.ROOT + "/"));
-    }
-
-    @Override
     public List<String> names(String path) {
       return await(files.names(path));
     }
@@ -252,9 +268,13 @@ public record JobSubmission(
     }
 
     @Override
-    public List<String> checkInput(
-        String input, Optional<Class<?>> row, Map<String, String> parameters) {
-      return new ClusterInput(files).check(input, row, parameters);
+    public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
+      new ClusterInput(files).check(input, row, parameters);
+    }
+
+    @Override
+    public void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> parameters) {
+      OptionalColumns.check(inputs, row, parameters, LogSource.of(files), new ClusterInput(files));
     }
 
     @Override
@@ -283,6 +303,11 @@ public record JobSubmission(
     }
 
     @Override
+    public void tellCommit(Map<String, String> parameters) {
+      table.tellCommit(parameters);
+    }
+
+    @Override
     public void rewrite(Rewrite rewrite) {
       table.rewrite(rewrite);
     }
@@ -303,11 +328,13 @@ public record JobSubmission(
 
     @Override
     public void commit(String step) {
+      entry.ifPresent(CommandEntry::commit);
       table.commit(step);
     }
 
     @Override
     public void commit(String last, Map<String, String> named) {
+      entry.ifPresent(CommandEntry::commit);
       table.commit(named);
     }
 

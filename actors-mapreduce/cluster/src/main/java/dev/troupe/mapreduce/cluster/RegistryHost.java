@@ -50,8 +50,7 @@ final class RegistryHost {
             NodeClock.system(),
             run.network(),
             new GfsJobFiles(fenced, node.system()),
-            now -> status = now,
-            () -> node.versionRefusal(6, "this work on a table")));
+            now -> status = now));
   }
 
   RegistryStatus status() {

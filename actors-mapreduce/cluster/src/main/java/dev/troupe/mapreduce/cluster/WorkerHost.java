@@ -74,6 +74,7 @@ final class WorkerHost {
             runner,
             io,
             folder.resolve("jobs"),
+            node::clusterVersion,
             now -> status = now);
     ScratchFiles scratch = new ScratchFiles(setup.folder(), runner::processes, Optional.of(logs));
     AccountRoom room =

@@ -258,11 +258,11 @@ class BackgroundChainTest {
     JobStatus ended = end(jobs.submit(TwoOutputs.class, IN, "/two", Map.of("job.reducers", "1")));
 
     assertThat(ended.error()).isEmpty();
-    assertThat(await(gfs.readString("/two/length/part-m-00000"))).isEqualTo("3\n");
-    assertThat(await(gfs.readString("/two/same/part-m-00000"))).isEqualTo("a b\n");
+    assertThat(await(gfs.readString("/two/length/part-r-00000"))).isEqualTo("3\n");
+    assertThat(await(gfs.readString("/two/same/part-r-00000"))).isEqualTo("a b\n");
     assertThat(await(gfs.list("/two")))
         .extracting(file -> file.path())
-        .containsExactly("/two/length", "/two/same");
+        .containsExactly("/two/.troupe-outputs", "/two/length", "/two/same");
     assertThatThrownBy(() -> await(jobs.outputLines(ended)))
         .hasMessageContaining("folders such as /two/length");
     assertThat(DRIVERS).hasValue(2);

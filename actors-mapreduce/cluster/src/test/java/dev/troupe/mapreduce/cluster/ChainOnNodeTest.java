@@ -20,6 +20,7 @@ import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.jobs.PageRank;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.jobs.Same;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Chains, and the shapes of jobs that they are made of, in an application's member. */
 @Timeout(180)
@@ -87,6 +90,15 @@ class ChainOnNodeTest {
 
   private static List<String> paths(String folder) {
     return await(gfs.list(folder)).stream().map(FileStatus::path).toList();
+  }
+
+  private static JobStatus entryOf(String output) {
+    List<JobStatus> found =
+        await(jobs.client().list()).stream()
+            .filter(job -> job.outputFolder().equals(output))
+            .toList();
+    assertThat(found).hasSize(1);
+    return found.get(0);
   }
 
   private static List<String> chainFolders() {
@@ -181,6 +193,11 @@ class ChainOnNodeTest {
     JobStatus ended = await(jobs.run(new PageRank(), inputs, "/rank/out", parameters));
 
     assertThat(await(jobs.outputLines(ended))).containsExactly("b\t1.425000000", "a\t0.575000000");
+    assertThat(entryOf("/rank/out"))
+        .extracting(JobStatus::job, JobStatus::name, JobStatus::inputs, JobStatus::phase)
+        .containsExactly(ended.job(), "PageRank", inputs, JobPhase.DONE);
+    assertThat(await(jobs.client().status(ended.job() + "-step-1")).phase())
+        .isEqualTo(JobPhase.DONE);
     assertThat(paths("/rank")).containsExactly("/rank/in", "/rank/out");
     assertThat(chainFolders()).isEmpty();
     assertThatThrownBy(() -> await(jobs.run(new PageRank(), inputs, "/rank/out", parameters)))
@@ -206,6 +223,44 @@ class ChainOnNodeTest {
   }
 
   @Test
+  void aChainWhoseCommitIsRefusedHasFailed() {
+    await(gfs.writeString("/taken/in", "a\n"));
+    Chain chain =
+        steps -> {
+          Steps.Step step = steps.run(new WordCount(), steps.inputs(), Map.of());
+          await(gfs.writeString("/taken/out", "another's"));
+          return step;
+        };
+
+    assertThatThrownBy(() -> await(jobs.run(chain, List.of("/taken/in"), "/taken/out", Map.of())))
+        .hasMessageContaining("/taken/out");
+
+    assertThat(entryOf("/taken/out").phase()).isEqualTo(JobPhase.FAILED);
+    assertThat(entryOf("/taken/out").error()).contains("/taken/out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChainThatIsKilledBetweenItsStepsGoesNoFurther(boolean hasMoreSteps) {
+    String folder = "/between-" + hasMoreSteps;
+    await(gfs.writeString(folder + "/in", "a\n"));
+    Chain chain =
+        steps -> {
+          Steps.Step step = steps.run(new WordCount(), steps.inputs(), Map.of());
+          JobStatus entry = entryOf(folder + "/out");
+          assertThat(entry.phase().isLast()).isFalse();
+          await(jobs.client().kill(entry.job()));
+          return hasMoreSteps ? steps.run(new WordCount(), steps.inputs(), Map.of()) : step;
+        };
+
+    JobStatus ended = await(jobs.run(chain, List.of(folder + "/in"), folder + "/out", Map.of()));
+
+    assertThat(ended.error()).isEqualTo("killed");
+    assertThat(paths(folder)).containsExactly(folder + "/in");
+    assertThat(chainFolders()).isEmpty();
+  }
+
+  @Test
   void aCancelledChainEndsItsJobAndLeavesNothing() throws InterruptedException {
     await(gfs.writeString("/cancel/in", "a\n" + HeldWordCount.HOLD));
     HeldWordCount held = new HeldWordCount();
@@ -225,10 +280,9 @@ class ChainOnNodeTest {
     await(thread).join();
     held.mapping.open();
 
-    assertThat(await(jobs.client().list()))
-        .filteredOn(job -> job.job().startsWith("heldwordcount"))
-        .extracting(JobStatus::error)
-        .containsExactly("killed");
+    JobStatus entry = entryOf("/cancel/out");
+    assertThat(entry.error()).isEqualTo("killed");
+    assertThat(await(jobs.client().status(entry.job() + "-step-2")).error()).isEqualTo("killed");
     assertThat(paths("/cancel")).containsExactly("/cancel/in");
     assertThat(chainFolders()).isEmpty();
   }

@@ -15,7 +15,6 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.jobs.WordCount;
-import dev.troupe.mapreduce.task.files.GivenInputs;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +114,9 @@ class ChangedInputTest {
     JobSpec spec =
         JobBuilder.describe(
             new WordCount(), List.of("/days/*"), "/both", Map.of(), Optional.empty());
-    JobSpec outdated = GivenInputs.expanded(spec, List.of("/days/0", "/days/1"));
+    JobSpec outdated =
+        spec.withInputs(List.of("/days/0", "/days/1"))
+            .withParameters(Map.of("job.input.given.0", "/days/*"));
 
     assertThat(output(await(jobs.client().submit("outdated", outdated))))
         .containsExactlyInAnyOrder("one\t1", "two\t1");

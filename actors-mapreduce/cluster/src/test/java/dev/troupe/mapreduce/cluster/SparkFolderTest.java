@@ -186,7 +186,7 @@ class SparkFolderTest {
     JobStatus begun = await(jobs.submit(new WordCount(), "/only-marker", "/nothing"));
     for (JobStatus status : List.of(begun, await(jobs.client().whenEnded(begun.job())))) {
       assertThat(InputNotes.lines(status.counters()))
-          .contains("warning: the input /only-marker has no file to read");
+          .contains("the input /only-marker has no file to read");
     }
   }
 

@@ -25,7 +25,9 @@ import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a snapshot as a classic checkpoint, which every table allows ("Checkpoint Schema"). */
+/**
+ * Writes a snapshot as a checkpoint of one file, which every table allows ("Checkpoint Schema").
+ */
 final class Checkpoint {
 
   private static final String INTERVAL = "delta.checkpointInterval";
@@ -79,7 +81,8 @@ final class Checkpoint {
               Column.of("extendedFileMetadata", BOOLEAN),
               map("partitionValues"),
               Column.of("size", LONG),
-              vector()));
+              vector()),
+          record("checkpointMetadata", Column.of("version", LONG), map("tags")));
 
   private Checkpoint() {}
 
@@ -161,13 +164,22 @@ final class Checkpoint {
                     file ->
                         file.has("deletionTimestamp")
                             && file.number("deletionTimestamp") >= expired)
-                .toList());
+                .toList(),
+            isV2(table) ? List.of(Action.of("version", table.version())) : List.of());
     String folder = table.table + "/" + LogSegment.FOLDER + "/";
     long size = actions.stream().mapToLong(Collection::size).sum();
     byte[] hint = LogFiles.bytes(List.of(Action.of("version", table.version(), "size", size)));
     return files
-        .write(folder + LogSegment.name(table.version()) + ".checkpoint.parquet", bytes(actions))
+        .write(
+            folder + LogSegment.name(table.version()) + ".checkpoint.parquet",
+            bytes(isV2(table) ? COLUMNS : COLUMNS.subList(0, COLUMNS.size() - 1), actions))
         .thenCompose(written -> files.write(folder + "_last_checkpoint", hint));
+  }
+
+  /** A checkpoint of the second kind may have a classic name, and needs no sidecars. */
+  private static boolean isV2(Snapshot table) {
+    return table.properties().textOr("delta.checkpointPolicy", "").equalsIgnoreCase("v2")
+        && table.protocol().texts("readerFeatures").contains("v2Checkpoint");
   }
 
   /** A vacuum keeps the files of tombstones, so none goes by a period that we cannot read. */
@@ -178,13 +190,13 @@ final class Checkpoint {
   }
 
   /** Takes the actions of each column. */
-  private static byte[] bytes(List<Collection<Action>> actions) {
+  private static byte[] bytes(List<Column> columns, List<Collection<Action>> actions) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (RowWriter out = ParquetFormat.writer(COLUMNS, bytes)) {
-      for (int i = 0; i < COLUMNS.size(); i++) {
-        Object[] row = new Object[COLUMNS.size()];
+    try (RowWriter out = ParquetFormat.writer(columns, bytes)) {
+      for (int i = 0; i < columns.size(); i++) {
+        Object[] row = new Object[columns.size()];
         for (Action action : actions.get(i)) {
-          row[i] = typed(action.with("dataChange", false).fields(), COLUMNS.get(i));
+          row[i] = typed(action.with("dataChange", false).fields(), columns.get(i));
           out.write(row);
         }
       }

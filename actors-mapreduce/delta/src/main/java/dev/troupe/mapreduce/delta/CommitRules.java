@@ -6,15 +6,18 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.FitRules;
+import dev.troupe.mapreduce.commit.Replaced;
 import dev.troupe.mapreduce.commit.Rewrite;
+import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.ColumnDefaults;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.Constraints;
 import dev.troupe.mapreduce.task.table.Convert;
@@ -74,9 +77,10 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     }
     Map<String, String> kept = new HashMap<>(write.keptFolders(table.shape().partitionedBy()));
     kept.putAll(SchemaRules.constraints(keptSchema()).toParameters());
+    kept.putAll(new ColumnDefaults(ColumnMetadata.withDefaults(keptSchema())).toParameters());
+    properties().codec().ifPresent(codec -> kept.put(OutputPacking.OF_TABLE, codec));
     if (!table.mapping().isNone()) {
       kept.put(ColumnMapping.OF_OUTPUT, PlainText.json(table.mapping().toPlain()));
-      kept.put(JobFormat.NEEDS_TABLES, "true");
     }
     if (keepsRows() && table.files().stream().anyMatch(this::hasIsoFolder)) {
       kept.put(FolderColumns.ISO_TIMES, "true");
@@ -84,7 +88,11 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     return kept;
   }
 
-  /** As earlier releases have spelled times. */
+  private TableProperties properties() {
+    return new TableProperties(table, write.parameters());
+  }
+
+  /** Whether a folder of the file spells a time with a T, as ISO 8601 does. */
   private boolean hasIsoFolder(Action file) {
     Map<String, String> folders = FolderColumns.of(FilePaths.decoded(file.text("path")));
     return table.shape().columns().stream()
@@ -114,6 +122,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
           table,
           write.mode() != WriteMode.APPEND
               || write.rewrite().filter(Rewrite::changesRows).isPresent());
+      properties().check(true);
     }
   }
 
@@ -152,7 +161,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     Action own = SchemaRules.untypedAfter(Schema.of(run.columns()), table.files());
     Action schema = table.exists() ? SchemaRules.merged(keptSchema(), own, !keepsRows()) : own;
     Schema.clash(schema)
-        .or(() -> table.exists() ? Features.lackedFor(table, schema) : Optional.empty())
+        .or(() -> table.exists() ? brokenRule(schema, run.partitionedBy()) : Optional.empty())
         .or(
             () ->
                 Mappings.unmapped(schema)
@@ -167,6 +176,14 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     return schema;
   }
 
+  /** Says which of the table's features and properties forbids this schema, if any. */
+  private Optional<String> brokenRule(Action schema, List<String> by) {
+    return Features.lackedFor(table, schema)
+        .or(() -> Features.reservedIn(table, schema))
+        .or(() -> ColumnMetadata.brokenBy(keptSchema(), schema))
+        .or(() -> IndexedColumns.lostBy(table, new TableShape(Schema.columns(schema), by)));
+  }
+
   private InvalidJobException misfit(String why) {
     return new InvalidJobException(
         "the output does not fit the table " + write.table() + ": " + why);
@@ -174,7 +191,8 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
 
   /**
    * Refuses a run that would replace what another writer has changed since it began: it has not
-   * read those rows. An append conflicts with nothing, as it is held against the newest metadata.
+   * read those rows. An append conflicts with nothing, as it is held against the newest metadata,
+   * unless it {@link #dependsOnAllRows}.
    */
   void checkConflict(Predicate<Action> replaced, String kind, Action other) {
     boolean file = kind.equals("add") || kind.equals("remove");
@@ -183,7 +201,18 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
       throw new InvalidJobException(
           "another writer has changed %s of %s since this run began, so nothing was replaced; run it again"
               .formatted(file ? other.text("path") : "the metadata", write.table()));
+    } else if (file && other.isTrue("dataChange") && dependsOnAllRows()) {
+      throw new InvalidJobException(
+          "another writer has changed %s since this run read it, which its delta.isolationLevel forbids, so nothing was written; run it again"
+              .formatted(write.table()));
     }
+  }
+
+  /** Whether the run reads its own table, which asks for serializable writes. */
+  boolean dependsOnAllRows() {
+    return write.rewrite().isEmpty()
+        && TableWrite.isAmong(write.table(), write.inputs())
+        && properties().isSerializable();
   }
 
   /** Tells the files that the run replaces. A {@code remove} need not name its partition. */
@@ -194,6 +223,15 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
       return file -> write.mode() == WriteMode.REPLACE_ALL;
     }
     PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+    Optional<RunRange> range = range(table.shape());
+    if (range.isPresent()) {
+      return file -> !file.has("partitionValues") || range.get().covers(values.of(file));
+    }
+    return isRefilled(parts, values);
+  }
+
+  /** Whether the run has rows for a file's partition. */
+  private Predicate<Action> isRefilled(Parts parts, PartitionValues values) {
     List<String> by = table.shape().partitionedBy();
     Set<List<String>> written =
         parts.all().stream()
@@ -201,6 +239,10 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
             .collect(Collectors.toSet());
     return file ->
         !file.has("partitionValues") || written.contains(Partitions.key(by, values.of(file)));
+  }
+
+  Optional<RunRange> range(TableShape shape) {
+    return RunRange.of(write, shape.partitionedBy(), shape.columns());
   }
 
   /** The lines of the next entry of the log. */
@@ -212,6 +254,15 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
           "the run has no rows, so it cannot tell the columns of the new table " + write.table());
     }
     TableShape after = after(parts);
+    range(after)
+        .ifPresent(
+            range ->
+                parts
+                    .all()
+                    .forEach(
+                        part ->
+                            range.check(
+                                part.path().replaceFirst("/[^/]*$", ""), part.partition())));
     boolean merges = isMerge(after);
     List<Action> lines =
         new ArrayList<>(List.of(Action.of("commitInfo", provenance(merges, millis))));
@@ -223,8 +274,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
             file ->
                 lines.add(Action.of("remove", removal(file, millis).with("dataChange", !merges))));
     Map<List<String>, Action> spellings = rewrittenPartitions(parts);
-    Statistics statistics =
-        new Statistics(after, table.mapping(), table.exists() ? table.properties() : Action.of());
+    Statistics statistics = new Statistics(after, table.mapping(), properties().values());
     parts
         .all()
         .forEach(
@@ -237,10 +287,18 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     return lines;
   }
 
+  /** A compaction compares no time, so any zone will do for it. */
+  private PartitionValues valuesFor(Rewrite rewrite) {
+    Map<String, String> parameters =
+        new HashMap<>(rewrite.changesRows() ? Map.of() : PartitionValues.ANY_ZONE);
+    parameters.putAll(write.parameters());
+    return new PartitionValues(table, new Parameters(parameters));
+  }
+
   private void checkRewrite(Rewrite rewrite) {
     Map<String, Action> files = new HashMap<>();
     table.files().forEach(file -> files.put(table.key(file), file));
-    PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+    PartitionValues values = valuesFor(rewrite);
     rewrite.checkAgainst(
         table.definition(),
         files,
@@ -258,8 +316,25 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
   Map<String, Long> notes(Parts parts) {
     Map<String, Long> notes = new HashMap<>(Map.of(CommitNotes.VERSION, table.version() + 1));
     if (table.exists() && !keepsRows()) {
-      notes.putAll(CommitNotes.changes(table.shape(), after(parts)));
+      notes.putAll(CommitNotes.changes(write, table.shape(), after(parts)));
     }
+    List<Replaced> gone = new ArrayList<>();
+    if (table.exists() && write.mode() != WriteMode.APPEND) {
+      PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+      Predicate<Action> refilled =
+          RunRange.isIn(write.parameters()) ? isRefilled(parts, values) : file -> true;
+      table.files().stream()
+          .filter(replaced(parts))
+          .forEach(
+              file ->
+                  gone.add(
+                      new Replaced(
+                          values.nameOf(file),
+                          file.number("size"),
+                          DeltaLog.rows(file),
+                          refilled.test(file))));
+    }
+    notes.putAll(Replaced.notes(write, gone));
     return notes;
   }
 
@@ -272,6 +347,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     if (!table.exists()
         || !write.copies()
         || write.inputs().size() > 1
+        || RunRange.isIn(write.parameters()) // it may empty partitions that it has not read
         || write.mode() == WriteMode.APPEND
         || !TableWrite.isAmong(write.table(), write.inputs())) {
       return Optional.empty();
@@ -341,7 +417,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
           .ifPresent(
               column -> {
                 throw misfit(
-                    "its column %s is NOT NULL, a byte or a short, which the run's tasks have not checked; run it again, after any upgrade"
+                    "its column %s is NOT NULL, a byte, a short or of limited length, which the run's tasks have not checked; run it again"
                         .formatted(column));
               });
     }
@@ -394,7 +470,7 @@ record CommitRules(Snapshot table, TableWrite write, Snapshot model) {
     if (write.rewrite().isEmpty()) {
       return Map.of();
     }
-    PartitionValues values = new PartitionValues(table, new Parameters(write.parameters()));
+    PartitionValues values = valuesFor(write.rewrite().get());
     Map<List<String>, Action> models = new HashMap<>();
     for (Action file : table.files().stream().filter(replaced(parts)).toList()) {
       Action other =

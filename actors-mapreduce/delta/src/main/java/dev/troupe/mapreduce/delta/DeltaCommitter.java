@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes a run's output as the next version of a table. */
-@InternalApi
 public final class DeltaCommitter implements TableCommitter {
 
   @Override
@@ -117,6 +115,9 @@ public final class DeltaCommitter implements TableCommitter {
       return completedFuture(null);
     }
     rules.checkFolders(write.foldersBy());
+    if (rules.keepsRows()) {
+      var unused = rules.range(rules.table().shape());
+    }
     return RunColumns.of(
             files,
             write,

@@ -23,10 +23,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Describes a table of Delta Lake and its history from the log, and restores and vacuums it. */
-@InternalApi
 public final class DeltaLog implements TableLog {
 
   @Override
@@ -36,7 +34,8 @@ public final class DeltaLog implements TableLog {
         Tables.await(
             log.list().thenCompose(listing -> log.snapshot(listing.segment(version), true)));
     TableShape shape = table.shape();
-    PartitionValues partitions = new PartitionValues(table, new Parameters(Map.of()));
+    PartitionValues partitions =
+        new PartitionValues(table, new Parameters(PartitionValues.ANY_ZONE));
     Map<String, String> complete = new HashMap<>();
     shape
         .columns()
@@ -83,6 +82,11 @@ public final class DeltaLog implements TableLog {
     } catch (IllegalArgumentException unreadable) {
       return Action.of();
     }
+  }
+
+  /** Those that no vector has deleted; empty if the file has no statistics. */
+  static OptionalLong rows(Action file) {
+    return rows(file, statistics(file));
   }
 
   private static OptionalLong rows(Action file, Action statistics) {

@@ -15,10 +15,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells a job the columns and files of one version of a table. */
-@InternalApi
 public final class DeltaReader implements LogReader {
   private static final Pattern VERSIONED = Pattern.compile("(.+)@v(\\d{1,18})");
 

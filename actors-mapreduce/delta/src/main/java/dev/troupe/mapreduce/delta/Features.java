@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Refuses a table that demands of its readers or writers what we do not do ("Table Features"). */
 final class Features {
@@ -42,7 +43,16 @@ final class Features {
       Map.of(
           "delta.invariants", "invariants",
           "delta.generationExpression", "generatedColumns",
-          "delta.identity.", "identityColumns");
+          "delta.identity.", "identityColumns",
+          "__COLLATIONS", "collations");
+
+  /** Any other key of Delta Lake's in a column's metadata may be a rule that we do not know. */
+  private static final Pattern HARMLESS_KEY =
+      Pattern.compile("(?s)(?!delta\\.).*|delta\\.(columnMapping\\..*|typeChanges)");
+
+  /** A change data feed adds these columns to the table's. */
+  private static final Pattern OF_FEED =
+      Pattern.compile("(?i)_change_type|_commit_(version|timestamp)");
 
   private static final String LOCAL_TIMES = "timestampNtz";
 
@@ -93,7 +103,7 @@ final class Features {
       }
     }
     Schema.walk(table.schema()).forEach(field -> lacking.addAll(usedBy(field)));
-    if (replaces && table.properties().isTrue("delta.enableChangeDataFeed")) {
+    if (replaces && hasFeed(table)) {
       lacking.add("changeDataFeed (but for appends)");
     }
     refuse(table, lacking);
@@ -113,11 +123,32 @@ final class Features {
   }
 
   private static List<String> usedBy(Action field) {
-    Set<?> keys = field.object("metadata").fields().keySet();
-    return OF_COLUMNS.keySet().stream()
-        .filter(prefix -> keys.stream().anyMatch(key -> key.toString().startsWith(prefix)))
-        .map(prefix -> OF_COLUMNS.get(prefix) + " (column " + field.text("name") + ")")
+    return field.object("metadata").fields().keySet().stream()
+        .map(String::valueOf)
+        .flatMap(
+            key ->
+                OF_COLUMNS.keySet().stream()
+                    .filter(key::startsWith)
+                    .map(OF_COLUMNS::get)
+                    .findAny()
+                    .or(() -> Optional.of(key).filter(HARMLESS_KEY.asMatchPredicate().negate()))
+                    .stream())
+        .map(feature -> feature + " (column " + field.text("name") + ")")
         .toList();
+  }
+
+  private static boolean hasFeed(Snapshot table) {
+    return table.properties().isTrue("delta.enableChangeDataFeed")
+        || table.properties().isTrue("delta.enableChangeDataCapture");
+  }
+
+  /** Says so if a column has a name that the table's change data feed needs. */
+  static Optional<String> reservedIn(Snapshot table, Action schema) {
+    return schema.objects("fields").stream()
+        .map(field -> field.text("name"))
+        .filter(name -> hasFeed(table) && OF_FEED.matcher(name).matches())
+        .findFirst()
+        .map("its change data feed reserves the name of the column %s"::formatted);
   }
 
   /** The oldest protocol for a new table, so that most programs read it. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.Partitions;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.BadValue;
@@ -19,6 +20,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads and writes the partition values of one version ("Partition Value Serialization"). */
 final class PartitionValues {
@@ -33,10 +36,20 @@ final class PartitionValues {
   /** The zone of instants that name none. Only Spark before Delta Lake 3.3 has used its own. */
   static final String ZONE = "input.partition-time-zone";
 
+  /** The parameters of a reader that only tells partitions apart. */
+  static final Map<String, String> ANY_ZONE = Map.of(ZONE, "UTC");
+
   /** deltalake writes bytes as such text, and Spark as UTF-8. */
   private static final Pattern ESCAPED_BYTES = Pattern.compile("(?:\\\\u00\\p{XDigit}{2})++");
 
   private static final Pattern ZONED = Pattern.compile(".*:.*[Z+-].*");
+
+  /**
+   * A time and its file's name as deltalake writes them, which means UTC. Spark ends no fraction
+   * with a zero, and has {@code .c000} in the names of a partition's files.
+   */
+  private static final Pattern OF_DELTALAKE =
+      Pattern.compile("(?s).*\\.\\d{5}(0\\n.*|\\d\\n.*-c000[^/]*)");
 
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT);
@@ -49,13 +62,26 @@ final class PartitionValues {
   private final ColumnMapping mapping;
   private final Scalars scalars;
 
+  /** The columns of instants, unless the user has named their zone. */
+  private final List<Column> needZone;
+
   /** The files of one partition share its map. */
   private final Map<Action, Map<String, Object>> parsed = new HashMap<>();
 
   PartitionValues(Snapshot snapshot, Parameters parameters) {
     table = snapshot.table;
     mapping = snapshot.mapping();
-    columns = columnsOf(snapshot.shape());
+    columns =
+        columnsOf(snapshot.shape()).stream()
+            .sorted(
+                Comparator.comparing(one -> snapshot.shape().partitionedBy().indexOf(one.name())))
+            .toList();
+    // A job that only copies files keeps their partitions' texts.
+    needZone =
+        parameters.asMap().containsKey(ZONE)
+                || parameters.asMap().containsKey(LoggedInput.ONLY_FILES)
+            ? List.of()
+            : columns.stream().filter(column -> column.kind() == Column.Kind.INSTANT).toList();
     try {
       scalars =
           new Scalars(
@@ -95,6 +121,16 @@ final class PartitionValues {
 
   /** The plain values of a file, by their columns. */
   Map<String, Object> of(Action file) {
+    for (Column column : needZone) {
+      String time = textIn(file.object("partitionValues"), column);
+      if (!time.isEmpty()
+          && !ZONED.matcher(time).matches()
+          && !OF_DELTALAKE.matcher(time + "\n" + file.text("path")).matches()) {
+        throw new InvalidJobException(
+            "%s has the partition %s=%s, a time in the zone of its writer, which the log does not tell; name that zone, as in -D %s=UTC"
+                .formatted(table, column.name(), time, ZONE));
+      }
+    }
     try {
       return parsed.computeIfAbsent(file.object("partitionValues"), this::parse);
     } catch (BadValue e) {
@@ -118,6 +154,13 @@ final class PartitionValues {
       }
     }
     return identity;
+  }
+
+  /** The file's partition as a run's account names it. */
+  String nameOf(Action file) {
+    return columns.stream()
+        .map(column -> column.name() + "=" + textIn(file.object("partitionValues"), column))
+        .collect(Collectors.joining("/"));
   }
 
   /** Empty for a missing value. */

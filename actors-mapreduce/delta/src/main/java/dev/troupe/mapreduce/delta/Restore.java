@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -72,6 +73,13 @@ final class Restore {
   private static void check(Snapshot table, Snapshot old) {
     Features.checkWriter(table, true);
     Features.checkWriter(old, false);
+    TableProperties.checkForUpkeep(table);
+    Optional<String> lost = IndexedColumns.lostBy(table, old.shape());
+    if (lost.isPresent()) {
+      throw new InvalidJobException(
+          "version %s of %s cannot be restored, as %s"
+              .formatted(old.version(), table.table, lost.get()));
+    }
     String why = "";
     if (old.mapping().isNone() != table.mapping().isNone()
         || old.mapping().byId() != table.mapping().byId()) {
@@ -95,7 +103,7 @@ final class Restore {
   /** Refuses a version that lacks a data file or a deletion vector. It reads neither. */
   private static void checkFiles(LogSource source, String version) {
     List<String> vectors =
-        Tables.await(LoggedInput.listed(source, List.of(version), Map.of()))
+        Tables.await(LoggedInput.listed(source, List.of(version), PartitionValues.ANY_ZONE))
             .logged()
             .values()
             .stream()

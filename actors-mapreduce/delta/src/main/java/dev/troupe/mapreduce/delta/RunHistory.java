@@ -125,7 +125,7 @@ final class RunHistory {
         : OptionalLong.of(transaction.number("version"));
   }
 
-  /** Of a run that the log has forgotten, an earlier release has noted nothing to go by. */
+  /** A run that the log has forgotten counts as present if its files were never counted. */
   private EarlierRun result(boolean wasCounted) {
     if (candidates.isEmpty()) {
       return new EarlierRun(

@@ -69,7 +69,7 @@ final class SchemaRules {
     return order.stream().map(name -> theirs.get(name).fields()).toList();
   }
 
-  private static Map<String, Action> byName(Action struct) {
+  static Map<String, Action> byName(Action struct) {
     Map<String, Action> fields = new LinkedHashMap<>();
     struct.objects("fields").forEach(field -> fields.put(field.text("name"), field));
     return fields;
@@ -153,7 +153,8 @@ final class SchemaRules {
 
   /** A NOT NULL of a column that is not nested is left to the file's statistics. */
   static Constraints constraints(Action schema) {
-    Constraints all = new Constraints(new TreeMap<>(), new TreeSet<>());
+    Constraints all =
+        new Constraints(new TreeMap<>(), new TreeSet<>(), ColumnMetadata.lengths(schema));
     schema
         .objects("fields")
         .forEach(

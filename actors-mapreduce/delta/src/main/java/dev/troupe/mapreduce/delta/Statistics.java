@@ -21,29 +21,20 @@ import java.util.Map;
  * finds no row. So a file has bounds for all its indexed columns, or for none.
  */
 final class Statistics {
-  private static final int USUAL_COLUMNS = 32;
+  private static final String PREFIX = "delta.dataSkippingStringPrefixLength";
   private static final int LAST_YEAR = 9_999;
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
 
   private final List<Column> indexed;
   private final ColumnMapping mapping;
+  private final int maxCharacters;
 
   Statistics(TableShape table, ColumnMapping mapping, Action properties) {
     this.mapping = mapping;
-    String count = properties.textOr("delta.dataSkippingNumIndexedCols", "").strip();
-    boolean all = count.equals("-1") || properties.has("delta.dataSkippingStatsColumns");
-    indexed =
-        table.columns().stream()
-            .filter(
-                column ->
-                    !table.partitionedBy().contains(column.name()) && column.children().isEmpty())
-            .limit(
-                all
-                    ? Long.MAX_VALUE
-                    : Math.max(
-                        USUAL_COLUMNS, count.matches("\\d{1,9}") ? Integer.parseInt(count) : 0))
-            .toList();
+    indexed = IndexedColumns.of(table, properties);
+    maxCharacters =
+        Integer.parseInt(properties.textOr(PREFIX, String.valueOf(Integer.MAX_VALUE)).strip());
   }
 
   String of(FileStatistics file) {
@@ -57,8 +48,8 @@ final class Statistics {
       String name = mapping.stored(column.name());
       missing.put(name, own.missing());
       if (column.kind() != Column.Kind.BYTES && own.missing() < file.rows()) {
-        least.put(name, bound(own.least(), 0));
-        greatest.put(name, bound(own.greatest(), 999_999));
+        least.put(name, bound(prefix(own.least(), false), 0));
+        greatest.put(name, bound(prefix(own.greatest(), true), 999_999));
       }
     }
     return PlainText.json(
@@ -74,6 +65,21 @@ final class Statistics {
                     "nullCount",
                     missing))
             .fields());
+  }
+
+  /** A string's prefix is a lower bound, and an upper one once its last character is raised. */
+  private Object prefix(Object value, boolean upper) {
+    if (!(value instanceof String text) || text.codePointCount(0, text.length()) <= maxCharacters) {
+      return value;
+    }
+    int[] kept = text.codePoints().limit(maxCharacters).toArray();
+    if (upper
+        && (kept.length == 0
+            || !Character.isValidCodePoint(++kept[kept.length - 1])
+            || kept[kept.length - 1] == Character.MIN_SURROGATE)) {
+      return null;
+    }
+    return new String(kept, 0, kept.length);
   }
 
   /** Null if JSON has no form for it. A time is rounded outwards to the log's milliseconds. */

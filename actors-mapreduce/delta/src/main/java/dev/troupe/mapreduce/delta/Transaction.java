@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
@@ -103,7 +104,8 @@ final class Transaction {
     Map<String, Long> notes = rules.notes(parts);
     return checkConflicts(rules, listing)
         .thenCompose(none -> Unconfirmed.checkFirst(files, write))
-        .thenCompose(first -> stage(table.version() + 1, entry))
+        .thenCompose(first -> CommitNotes.save(files, write, notes))
+        .thenCompose(saved -> stage(table.version() + 1, entry))
         .thenCompose(
             ready -> files.merge(FolderMerge.adding(staged, write.table(), write.receipt())))
         .thenCompose(
@@ -115,7 +117,7 @@ final class Transaction {
   }
 
   private CompletionStage<Void> checkConflicts(CommitRules rules, LogSegment.Listing listing) {
-    if (write.mode() == WriteMode.APPEND) {
+    if (write.mode() == WriteMode.APPEND && !rules.dependsOnAllRows()) {
       return completedFuture(null);
     }
     Predicate<Action> replaced = rules.replaced(parts);

@@ -52,6 +52,7 @@ final class Vacuum {
     listing = LogSegment.Listing.of(log.table(), logFiles);
     table = Tables.await(log.snapshot(listing.segment(OptionalLong.empty()), true));
     Features.checkProtocol(table);
+    TableProperties.checkForUpkeep(table);
     VacuumRules rules = VacuumRules.of(table, retention);
     NavigableMap<Long, Long> times = new TreeMap<>();
     Map<String, Long> removed = new HashMap<>();

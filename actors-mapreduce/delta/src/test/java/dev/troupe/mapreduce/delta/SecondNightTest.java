@@ -47,6 +47,7 @@ class SecondNightTest {
   private static final String FOLDERS = "output.mode=replace-folders";
   private static final String ALL = "output.mode=replace-all";
   private static final String ADD = "output.add-columns=true";
+  private static final String CHANGE = "output.change-columns=true";
   private static final String BY_APP = "output.folders-by=app";
   private static final AtomicInteger numbers = new AtomicInteger();
 
@@ -62,7 +63,7 @@ class SecondNightTest {
   static void start() {
     cluster =
         TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1, troupe.mapreduce.history = 12")
+            .config("troupe.gfs.replication = 1, troupe.mapreduce.history = 6")
             .with(MapReduceNode::get)
             .start();
     jobs = cluster.on("n1", MapReduceNode::get);
@@ -198,7 +199,7 @@ class SecondNightTest {
 
     assertThat(rows(table))
         .map(row -> row.replaceAll(".*'tip':([^,}]*).*", "$1"))
-        .containsExactlyInAnyOrder("null", "null", "null", "9.5", "10.0");
+        .containsExactlyInAnyOrder("null", "null", "null", "9.5", "10");
   }
 
   @Test
@@ -335,7 +336,11 @@ class SecondNightTest {
     assertThat(changes(load(csv("ZIP,Total,n,App;10115,3,2,1.10"), ALL))).isEmpty();
     assertThatThrownBy(() -> load(csv(""), ALL)).hasMessageContaining("no header and no row");
     assertThat(rows(table)).containsExactly("{'zip':'10115','total':3.00,'n':2,'app':'1.10'}");
-    assertThat(changes(load(csv("zip,n,note;7,2.5,x"), ALL)))
+    assertThatThrownBy(() -> load(csv("zip,total,n;7,1,2"), ALL))
+        .hasMessageContainingAll("lacks the column app", CHANGE);
+    assertThatThrownBy(() -> load(csv("zip,total,n,app;7,1,n/a,1"), ALL))
+        .hasMessageContainingAll("n is Long", "String", CHANGE);
+    assertThat(changes(load(csv("zip,n,note;7,2.5,x"), ALL, CHANGE)))
         .containsExactlyInAnyOrder(
             "the column app is gone",
             "it had folders by app, and has no folders by a column",
@@ -356,6 +361,83 @@ class SecondNightTest {
     assertThat(changes(load(wider, ALL)))
         .containsExactly("the column total was decimal(9,2), and is decimal(9,1)");
     assertThat(rows(table)).containsExactly("{'id':2,'total':12345678.5}");
+  }
+
+  private static List<String> replaced(JobStatus run) {
+    return run.counters().entrySet().stream()
+        .filter(one -> one.getKey().contains(" replaced in "))
+        .map(one -> one.getValue() + " " + one.getKey())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta", "csv", "json-lines"})
+  void aRunReplacesItsRangeAndNothingElse(String format) {
+    kind = format;
+    load(csv("n,day;1,8;2,9;3,10;4,10"), "output.folders-by=day");
+    String[] fromNine = {FOLDERS, "output.where=day>=9", "output.where.2=day<11"};
+
+    assertThatThrownBy(() -> load(csv("n,day;5,9;6,8"), fromNine))
+        .hasMessageContaining("rows for day=8, outside its range day>=9, day<11");
+    String[] skipping = {FOLDERS, "output.where=day>=9", "job.skip-bad-records=true"};
+    assertThatThrownBy(() -> load(csv("n,day;5,9;6,10,torn"), skipping))
+        .hasMessageContaining("has no row left for day=10");
+    JobStatus night = load(csv("n,day;5,9"), fromNine);
+
+    assertThat(rows(table)).map(row -> row.substring(0, 6)).containsExactly("{'n':1", "{'n':5");
+    assertThat(replaced(night)).hasSize(4).contains("2 folders replaced in the table");
+    if (kind.equals("parquet") || kind.equals("delta")) {
+      assertThat(replaced(night))
+          .contains(
+              "2 rows replaced in day=10",
+              "1 rows replaced in day=9",
+              "3 rows replaced in the table");
+    }
+    load(csv(""), FOLDERS, "output.where=day<=9");
+    load(csv("n,day;7,11"), APPEND);
+    assertThat(await(files.inputs(List.of(table + "/day=11")))).hasSize(1);
+    assertThat(rows(table)).singleElement().asString().startsWith("{'n':7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void onlyAnInputWithRowsEmptiesATable(String format) {
+    kind = format;
+    OutputKind output = kind.equals("delta") ? OutputKind.DELTA : OutputKind.PARQUET;
+    String rows = csv("id,count,day;1,1,mon");
+    String header = csv("id,count,day;");
+    load(rows, "output.folders-by=day");
+    Pipeline joined =
+        in ->
+            in.read(0, Order.class)
+                .join(in.read(1, Order.class), Order::id, Order::id, (left, right) -> left)
+                .write(output);
+
+    assertThatThrownBy(() -> load(header, ALL)).hasMessageContaining(header + " has no rows");
+    assertThatThrownBy(
+            () -> await(jobs.run(joined, List.of(rows, header), table, Logs.parameters(ALL))))
+        .hasMessageContaining(header + " has no rows");
+    assertThatThrownBy(
+            () ->
+                load(
+                    csv("id,count,day;1,1"),
+                    FOLDERS,
+                    "output.where=day=mon",
+                    "job.skip-bad-records=true"))
+        .hasMessageContaining("skipped bad records");
+    assertThat(
+            await(
+                    jobs.run(
+                        joined,
+                        List.of(rows, csv("id,count,day;2,1,mon")),
+                        table,
+                        Logs.parameters(ALL)))
+                .counters())
+        .containsEntry("rows replaced in the table", 1L);
+    load(rows, APPEND);
+    assertThat(replaced(load(header, ALL, "output.allow-empty=true")))
+        .contains("1 rows replaced in day=mon");
+    assertThat(rows(table)).isEmpty();
   }
 
   record Order(long id, int count, String day) {}
@@ -474,7 +556,7 @@ class SecondNightTest {
     }
     load(csv("id,app;9007199254740993,a"), APPEND, BY_APP);
     await(gfs.snapshot(table, table + "-v1"));
-    load(csv("x,id;1,0.5"), ALL, "output.type.id=double");
+    load(csv("x,id;1,0.5"), ALL, CHANGE, "output.type.id=double");
 
     JobStatus back = load(table + (kind.equals("delta") ? "@v1" : "-v1"), ALL);
 
@@ -486,7 +568,7 @@ class SecondNightTest {
   void aRollbackBringsBackConstraintsAndUntypedColumns() {
     create("", "id :'short','nullable':false,'metadata':{'comment':'the key'}");
     load(csv("id,tip;1,"), APPEND, ADD);
-    load(csv("tip;much"), ALL);
+    load(csv("tip;much"), ALL, CHANGE);
     load(table + "@v1", ALL);
     load(csv("id,tip;2,9.5"), APPEND);
 

@@ -46,6 +46,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -113,7 +114,11 @@ class UpkeepTest {
   }
 
   private TableChange delete(String column, String... values) {
-    return TableChange.delete(files, tables.open(table), Map.of(column, List.of(values)), false);
+    return TableChange.delete(
+        files,
+        tables.open(table),
+        Stream.of(values).map(value -> column + "=" + value).toList(),
+        false);
   }
 
   private TableChange upsert(String rows) {
@@ -208,6 +213,34 @@ class UpkeepTest {
       assertThat(LOG.history(LogSource.of(files), table, 1).get(0).user())
           .contains("(administrator)");
     }
+  }
+
+  private long deleteWhere(String... conditions) {
+    return run(TableChange.delete(files, tables.open(table), List.of(conditions), false))
+        .rowsRemoved();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void aTableKeepsItsTypesAndFoldersWhenRangesTakeAllItsRows(String kind) throws IOException {
+    run(
+        new Convert(),
+        List.of(csv("id,total,app;1,9,1.1;2,,1.1;3,10.5,1.10;4,4,")),
+        Logs.parameters(
+            "output.kind=" + kind,
+            "output.folders-by=app",
+            "output.type.total=decimal(9,2)",
+            "output.type.app=string"));
+    TableState before = tables.open(table);
+
+    assertThat(deleteWhere("total>4", "total<10", "app!=1.10")).isEqualTo(1);
+    assertThat(deleteWhere("app is null", "app=1.10")).isEqualTo(2);
+    assertThat(deleteWhere("total is null")).isEqualTo(1);
+
+    assertThat(tables.open(table).shape()).isEqualTo(before.shape());
+    run(upsert("id,total,app;5,5,2.50"));
+    assertThat(rows()).containsExactly("2.50 5 5.00");
+    assertThat(tables.open(table).files()).hasSize(1);
   }
 
   @ParameterizedTest
@@ -381,6 +414,40 @@ class UpkeepTest {
     run(compact().orElseThrow());
 
     assertThat(await(commit.begin()).isRepeat()).isTrue();
+  }
+
+  /** Begins a run without rows, and returns its commit. */
+  private Supplier<Map<String, Long>> emptying(String kind, String condition) {
+    TableWrite write =
+        new TableWrite(
+            table,
+            "/runs/" + numbers.incrementAndGet(),
+            List.of("/in"),
+            Map.of(
+                "output.kind", kind, "output.mode", "replace-folders", "output.where", condition),
+            Optional.empty());
+    TableCommit commit = new TableCommit(files, write);
+    await(files.write(write.folder() + "/begun", await(commit.begin()).bytes()));
+    await(files.makeFolder(write.folder() + "/staged"));
+    return () -> await(commit.commit(write.folder() + "/begun", write.folder() + "/staged"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parquet", "delta"})
+  void aRangeTakesNoFolderThatAnotherWriterHasAddedToIt(String kind) throws IOException {
+    if (kind.equals("delta")) {
+      create("");
+    }
+    append(kind, "app=a/1.parquet", 1);
+    Supplier<Map<String, Long>> wide = emptying(kind, "app<=b");
+    Supplier<Map<String, Long>> narrow = emptying(kind, "app<b");
+    append(kind, "app=b/2.parquet", 2);
+
+    assertThatThrownBy(wide::get).hasMessageContaining("since this run began");
+    assertThat(narrow.get())
+        .containsEntry("folders replaced in the table", 1L)
+        .isEqualTo(narrow.get());
+    assertThat(rows()).containsExactly("b 2");
   }
 
   @Test

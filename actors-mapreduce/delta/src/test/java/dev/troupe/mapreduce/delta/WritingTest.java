@@ -80,7 +80,7 @@ class WritingTest {
 
   /** A run that has begun, and whose tasks have written one row. */
   private final class Run {
-    final String folder = "/runs/" + numbers.incrementAndGet();
+    final String folder = "/.mapreduce/runs/" + numbers.incrementAndGet();
     final TableWrite write;
 
     Run(String mode, String name, int day, String... more) {
@@ -278,6 +278,8 @@ class WritingTest {
         "append|``|``|:'long','metadata':{'delta.invariants':'id > 0'}|invariants (column id)",
         "append|``|``|:'long','metadata':{'delta.generationExpression':'1'}|generatedColumns",
         "append|``|``|:'long','metadata':{'delta.identity.start':1}|identityColumns",
+        "append|``|``|:'long','metadata':{'delta.ofTomorrow':1}|delta.ofTomorrow (column id)",
+        "replace-all|``|'delta.enableChangeDataCapture':'true'|long|changeDataFeed",
         "append|``|``|string|column id is String",
         "replace-all|``|'delta.appendOnly':'true'|long|delta.appendOnly",
         "replace-folders|``|'delta.enableChangeDataFeed':'true'|long|changeDataFeed"
@@ -331,6 +333,37 @@ class WritingTest {
     MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
     assertThat(await(jobs.run(chain, List.of(input), output, Logs.parameters(parameters))).error())
         .isEmpty();
+  }
+
+  private String append(String rows) {
+    String input = "/in-" + numbers.incrementAndGet();
+    await(files.write(input, rows.getBytes(UTF_8)));
+    Map<String, String> parameters = Logs.parameters("output.kind=delta", "output.mode=append");
+    MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
+    return await(jobs.run(new Convert(), List.of(input), table, parameters)).error();
+  }
+
+  @Test
+  void aConversionKeepsDefaultsAndLengths() {
+    String rules = "{'CURRENT_DEFAULT':'current_user()','__CHAR_VARCHAR_TYPE_STRING':'varchar(2)'}";
+    entry(
+        0, OLDEST, metadata("", "", "id long", "by :'string','nullable':true,'metadata':" + rules));
+
+    assertThat(append(Logs.json("{'id':1,'by':'a'}\n{'id':2}\n"))).contains("column by", "DEFAULT");
+    assertThat(append("id,by\n1,ann\n")).contains("column by", "2 characters");
+    assertThat(append("id,by\n1,😀😀\n2,\n")).isEmpty();
+    assertThat(names("")).hasSize(1);
+  }
+
+  @Test
+  void aFileWhoseTaskHasNotCheckedLengthsIsRefused() {
+    String limited =
+        ":'string','nullable':true,'metadata':{'__CHAR_VARCHAR_TYPE_STRING':'char(2)'}";
+    entry(0, OLDEST, metadata("'day'", "", "id " + limited, "day integer"));
+    List<Column> columns = List.of(Column.of("id", Column.Kind.STRING), COLUMNS.get(1));
+
+    assertThatThrownBy(new Run(columns, "append", "a", new Object[] {"long", 1})::commit)
+        .hasMessageContaining("have not checked");
   }
 
   @Test

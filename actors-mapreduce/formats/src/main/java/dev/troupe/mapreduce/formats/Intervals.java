@@ -5,10 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.time.Period;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads lengths of time as strings of ISO 8601, since a bare number would lose its unit. */
-@InternalApi
 public final class Intervals {
   public static final StoredType MONTHS =
       StoredType.fromNumber(

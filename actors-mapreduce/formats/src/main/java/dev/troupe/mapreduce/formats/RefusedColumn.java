@@ -2,10 +2,8 @@ package dev.troupe.mapreduce.formats;
 
 import dev.troupe.mapreduce.task.table.BadValue;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Words the failure of a file that is intact, but has a column whose meaning no job can get. */
-@InternalApi
 public final class RefusedColumn {
   private RefusedColumn() {}
 

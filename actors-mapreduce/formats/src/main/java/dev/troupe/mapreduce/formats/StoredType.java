@@ -16,10 +16,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A scalar type, and how a stored number or stored bytes become its plain value. */
-@InternalApi
 public record StoredType(
     Column column, LongFunction<Object> ofNumber, Function<byte[], Object> ofBytes) {
   public static final long MILLIS = 1_000;

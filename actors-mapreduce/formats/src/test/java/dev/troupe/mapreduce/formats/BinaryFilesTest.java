@@ -167,6 +167,7 @@ class BinaryFilesTest {
             job.mapper(Ids.class)
                 .reducer(Same.class)
                 .partitioner(RangePartitioner.class)
+                .parameter("input.repeat-files", "true")
                 .reducers(2);
 
     assertThat(files(jobs.run(sorted, Collections.nCopies(17, file))))

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,19 +59,13 @@ class DayAfterDayTest {
   }
 
   private Path convert(String rows, String output, String... parameters) throws Exception {
-    warnings(rows, output, parameters);
-    return jobs.folder().resolve(output);
-  }
-
-  private List<String> warnings(String rows, String output, String... parameters) throws Exception {
     Map<String, String> all = map(parameters);
     all.put("output.kind", "parquet");
-    List<String> warnings = new ArrayList<>();
-    try (JobLoader loader = JobLoader.of(getClass().getClassLoader()).warningsTo(warnings::add)) {
+    try (JobLoader loader = JobLoader.of(getClass().getClassLoader())) {
       String folder = jobs.folder().resolve(output).toString();
       LocalRunner.toEnd(new Convert(), List.of(input(rows).toString()), folder, all, loader);
     }
-    return warnings;
+    return jobs.folder().resolve(output);
   }
 
   /** As the first file stores them. */
@@ -90,8 +83,7 @@ class DayAfterDayTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"n/1.5/12.5", "n/10.25/0.04", "n/1/1e-7", "{'n':1.5e3}", "n/18446744073709551615"})
+  @ValueSource(strings = {"n/1.5/12.5", "n/10.25/0.04", "n/1/1e-7", "{'n':1.5e3}"})
   void aFractionsTypeDoesNotDependOnItsDigits(String rows) throws Exception {
     assertThat(types(convert(rows, "out"))).containsExactly("n 38,18");
   }
@@ -162,16 +154,12 @@ class DayAfterDayTest {
   }
 
   @Test
-  void typesThatRestOnOneDaysValuesAreWarnedOf() throws Exception {
-    String rows =
-        "id,n,zip,city,total,third/1,2,01067,Rome,1.5,0.3333333333333333/2,n.a.,10115,Oslo,2,1/3,4,10115,7,3,1";
+  void aLaterDayMayBringLargerValuesAndOtherDecimals() throws Exception {
+    convert("id,total/1,12.50/2,7", "t/day=1");
+    convert("id,total/3,123456789.125/4,1.5/5,2.50", "t/day=2");
 
-    assertThat(warnings(rows, "t/day=1", "output.type.zip=string"))
-        .satisfiesExactlyInAnyOrder(
-            text -> assertThat(text).contains("types to id (Long), third (BigDecimal);"),
-            text -> assertThat(text).contains("values: n ('n.a.');"));
-    assertThat(warnings("id,n/1,2", "t/day=2"))
-        .satisfiesExactly(text -> assertThat(text).contains("the numbers of n become strings"));
+    assertThat(lines(jobs.convert(jobs.folder().resolve("t"), "output.kind=csv", "job.reducers=1")))
+        .endsWith("1,12.50,1", "2,7,1", "3,123456789.125,2", "4,1.50,2", "5,2.50,2");
   }
 
   @Test

@@ -123,9 +123,11 @@ class ExactValuesTest {
     Path printed = jobs.file("printed", "n\n1.5e30\n1.000000000000000056e-01\n0.3\n");
     Path exact = jobs.file("exact", "n\n1.5e30\n9007199254740993\n");
 
-    assertThat(lines(jobs.convert(printed, "output.kind=csv")))
+    assertThatThrownBy(() -> jobs.convert(printed, "output.kind=parquet"))
+        .hasMessageContainingAll("1.000000000000000056e-01", "--type 'n=double'");
+    assertThat(lines(jobs.convert(printed, "output.kind=csv", "output.type.n=double")))
         .containsExactly("n", "1.5E30", "0.1", "0.3");
-    assertThatThrownBy(() -> jobs.convert(exact, "output.kind=csv"))
+    assertThatThrownBy(() -> jobs.convert(exact, "output.kind=parquet"))
         .hasMessageContainingAll("column n", "9007199254740993", "lose digits");
   }
 

@@ -168,7 +168,8 @@ class FolderSkippingTest {
     jobs.file("in/shop_id=1/rows.jsonl", "{\"id\":1}\n{\"id\":2,\"shop_id\":2}\n");
     jobs.file("in/shop_id=02/a.csv", "id\n3\n");
 
-    assertThat(run("in", where(is("shopId", 2L)))).isEqualTo(new Result(List.of(1L, 2L, 3L), 5, 0));
+    assertThat(run("in", where(is("shopId", 2L)), "input.absent-columns=town"))
+        .isEqualTo(new Result(List.of(1L, 2L, 3L), 5, 0));
   }
 
   @Test
@@ -188,7 +189,8 @@ class FolderSkippingTest {
     jobs.file("in/day=2026-12-01/a", "id\n1\n");
     String later = where(between("day", LocalDate.of(2027, 1, 1), null));
 
-    assertThat(run("in", later)).isEqualTo(new Result(List.of(), 1, 0));
+    assertThat(run("in", later, "input.absent-columns=shopId,town"))
+        .isEqualTo(new Result(List.of(), 1, 0));
   }
 
   @Test

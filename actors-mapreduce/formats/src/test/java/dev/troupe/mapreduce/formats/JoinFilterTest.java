@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
 import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.skipped.SkippedRecords;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.RowWriter;
@@ -103,7 +104,9 @@ class JoinFilterTest {
     List<String> inputs = List.of(folder + "/items", folder + "/orders");
     Map<String, Long> counters =
         new TreeMap<>(LocalRunner.run(pipeline, inputs, output.toString(), parameters));
-    counters.keySet().removeIf(name -> name.endsWith("milliseconds"));
+    counters
+        .keySet()
+        .removeIf(name -> name.endsWith("milliseconds") || name.startsWith(SkippedRecords.KEPT_IN));
     Long dropped = counters.remove(FilteredJoin.DROPPED);
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> parts = Files.list(output)) {
@@ -159,6 +162,7 @@ class JoinFilterTest {
 
   @Test
   void theRightTableIsMadeOnce() throws Exception {
+    parameters.put("job.task-state", "true");
     CALLS.set(0);
     run(
         in ->

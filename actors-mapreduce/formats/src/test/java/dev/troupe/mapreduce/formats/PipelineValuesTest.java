@@ -15,7 +15,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +32,10 @@ class PipelineValuesTest {
 
   private static final Pipeline EVENTS = in -> in.read(Event.class).write(PARQUET);
 
-  private final List<String> warnings = new ArrayList<>();
-
   @TempDir Path folder;
 
   private void run(Pipeline pipeline, String from, String to, String times) throws Exception {
-    try (JobLoader loader = JobLoader.of(getClass().getClassLoader()).warningsTo(warnings::add)) {
+    try (JobLoader loader = JobLoader.of(getClass().getClassLoader())) {
       LocalRunner.toEnd(
           pipeline,
           List.of(folder + "/" + from),
@@ -60,28 +57,27 @@ class PipelineValuesTest {
   }
 
   @Test
-  void nanosecondsAreAnnouncedAndCanBeCut() throws Exception {
+  void nanosecondsFailUnlessTheyAreCut() throws Exception {
     Files.writeString(folder.resolve("text"), "at,total\n2026-01-01T00:00:00.123456789Z,1\n");
     run(EVENTS, "text", "nanos", "nanos");
     run(EVENTS, "nanos", "cut", "truncated");
     run(EVENTS, "cut", "again", "micros");
     run(in -> in.read(Event.class).write(CSV), "again", "report", "micros");
     assertThat(folder.resolve("report/part-m-00000.csv")).content().contains("00.123456Z");
-    assertThat(warnings).isEmpty();
 
     for (String input : List.of("text", "nanos")) {
-      warnings.clear();
       assertThatThrownBy(() -> run(EVENTS, input, "failed", "micros"))
           .hasMessageContaining("output.timestamps=truncated");
-      assertThat(warnings).singleElement().asString().contains("column at", "has nanoseconds");
     }
   }
 
   @Test
-  void anOptionalWithoutAColumnIsAnnounced() throws Exception {
+  void anOptionalWithoutAColumnIsRefused() throws Exception {
     Files.writeString(folder.resolve("text"), "at,total\n2026-01-01T00:00:00Z,1\n");
     run(EVENTS, "text", "table", "micros");
-    run(in -> in.read(Misspelled.class).write(CSV), "table", "report", "micros");
-    assertThat(warnings).singleElement().asString().contains("no column totl", "mean total?");
+    assertThatThrownBy(
+            () -> run(in -> in.read(Misspelled.class).write(CSV), "table", "report", "micros"))
+        .hasMessageContaining("no column totl")
+        .hasMessageContaining("mean total");
   }
 }

@@ -224,7 +224,7 @@ class TablesTest {
 
     assertThat(lines(jobs.convert(table, "output.kind=json-lines")))
         .containsExactly(
-            json("{'zip':'10115','total':1.0,'day':'2026-02-01','more':null}"),
+            json("{'zip':'10115','total':1,'day':'2026-02-01','more':null}"),
             json("{'zip':'01067','total':-2.25,'day':null,'more':true}"));
   }
 

@@ -13,7 +13,6 @@ import dev.troupe.mapreduce.api.Join;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.LocalRunner;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,8 +123,8 @@ class WholeTableTest {
   @Test
   void aFoldersColumnMayBeginWithAnUnderscore() throws Exception {
     jobs.file("in/_day=1/a", "score\n1\n");
-    jobs.file("in/_day=1/b._COPYING_", "score\n2\n");
-    jobs.file("in/_temporary/a", "score\n3\n");
+    jobs.file("in/_day=1/_b", "score\n2\n");
+    jobs.file("in/_old/a", "score\n3\n");
     Path input = jobs.folder().resolve("in");
 
     assertThat(lines(jobs.convert(input, TO_JSON))).containsExactly(json("{'score':1,'_day':1}"));
@@ -188,19 +187,17 @@ class WholeTableTest {
         "Rome,2000/Oslo,1500#csv.header=false",
         "Rome,$12.50/Oslo,$3.00#csv.header=false",
         "Sales report,December 2026/name,total/A,$1/B,$2#csv.skip-lines",
-        "city,total/Rome,1/city,total/Oslo,2#repeats the header"
       })
   void aFirstRowThatMayBeNoHeaderIsNotGuessed(String rows, String advice) throws Exception {
     Path file = jobs.file("in", rows.replace('/', '\n'));
 
     assertThatThrownBy(() -> jobs.convert(file, TO_JSON))
         .hasMessageContainingAll(advice, "csv.header=true");
-    assertThat(lines(jobs.convert(file, TO_JSON, "csv.header=true")))
-        .hasSize(rows.split("/", -1).length - 1);
-    assertThat(InputWarnings.of(counters(new WordCount(), file, "input.kind=csv")))
-        .singleElement()
-        .asString()
-        .contains("csv.header=true");
+    // As CSV, which needs no types: below a title, the true header would be a text among numbers.
+    assertThat(lines(jobs.convert(file, "output.kind=csv", "csv.header=true")))
+        .hasSize(rows.split("/", -1).length);
+    assertThatThrownBy(() -> counters(new WordCount(), file, "input.kind=csv"))
+        .hasMessageContaining(advice);
   }
 
   @ParameterizedTest
@@ -222,7 +219,8 @@ class WholeTableTest {
         "tags/a|b/c"
       })
   void anUnusualHeaderIsTaken(String rows) throws Exception {
-    assertThat(lines(jobs.convert(jobs.file("in", rows.replace('/', '\n')), TO_JSON)))
+    assertThat(
+            lines(jobs.convert(jobs.file("in", rows.replace('/', '\n')), TO_JSON, "csv.null=NA")))
         .hasSize(rows.split("/", -1).length - 1);
   }
 

@@ -191,9 +191,21 @@ class WriteModesTest {
 
   /** No job may have been accepted for it. */
   private static void refusedAtOnce(Runnable run, String... words) {
-    int before = await(jobs.client().list()).size();
+    long before = lastStart();
     assertThatThrownBy(run::run).hasMessageContainingAll(words);
-    assertThat(await(jobs.client().list())).hasSize(before);
+    assertThat(lastStart()).isEqualTo(before);
+  }
+
+  /**
+   * When the latest job with tasks was accepted. A chain that is refused before its first step is
+   * listed, without tasks.
+   */
+  private static long lastStart() {
+    return await(jobs.client().list()).stream()
+        .filter(job -> job.maps().total() > 0)
+        .mapToLong(JobStatus::acceptedMillis)
+        .max()
+        .orElse(0);
   }
 
   @Test
@@ -339,9 +351,10 @@ class WriteModesTest {
               .join(sales, Sale::day, Sale::day, (all, one) -> one)
               .write(OutputKind.CSV);
         };
-    assertThatThrownBy(() -> runChain(shares, "/twice", "/shares"))
+    assertThatThrownBy(() -> runChain(shares, "/twice", "/shares", "job.task-state=true"))
         .hasMessageContaining("/twice has changed between two stages");
-    runChain(shares, "/twice", "/shares"); // the same upload again changes nothing
+    // The same upload again changes nothing.
+    runChain(shares, "/twice", "/shares", "job.task-state=true");
   }
 
   private static boolean uploads() {

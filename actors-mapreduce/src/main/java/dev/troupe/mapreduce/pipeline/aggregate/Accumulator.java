@@ -21,4 +21,9 @@ interface Accumulator {
   }
 
   Object result();
+
+  /** The result of the rows so far, after which more may come. */
+  default Object resultSoFar() {
+    return result();
+  }
 }

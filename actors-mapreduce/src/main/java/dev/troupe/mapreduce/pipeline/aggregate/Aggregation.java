@@ -18,13 +18,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The shuffle that aggregates. The map side keeps live accumulators for each group, and sends their
  * states. A value's first byte is 0 for the states, and else the number of its channel.
  */
-@InternalApi
 public record Aggregation(
     RowType rows, GroupKey key, List<Aggregator> aggregators, ResultRow result, Site site)
     implements Shuffle {

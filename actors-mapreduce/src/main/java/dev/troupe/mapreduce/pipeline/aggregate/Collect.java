@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The list of a group's values. The shuffle sorts them, and only the reduce task holds them. */
-@InternalApi
 public final class Collect extends Aggregator {
   private static final long serialVersionUID = 1;
 
@@ -49,6 +47,11 @@ public final class Collect extends Aggregator {
   @Override
   RowType result() {
     return value.result().list();
+  }
+
+  @Override
+  boolean needsSortedValues() {
+    return true;
   }
 
   @Override

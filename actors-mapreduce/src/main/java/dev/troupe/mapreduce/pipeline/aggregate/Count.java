@@ -4,10 +4,8 @@ import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Counts rows. */
-@InternalApi
 public final class Count extends Aggregator {
   private static final long serialVersionUID = 1;
 

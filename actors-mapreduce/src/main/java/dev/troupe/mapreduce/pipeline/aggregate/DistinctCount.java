@@ -11,10 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Counts different values. The shuffle sorts them, so a group may have more than fit in memory. */
-@InternalApi
 public final class DistinctCount extends Aggregator {
   private static final long serialVersionUID = 1;
 

@@ -9,10 +9,8 @@ import dev.troupe.mapreduce.task.type.Codec;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The least or the greatest value; of equal ones, such as 1.5 and 1.50, the first. */
-@InternalApi
 public final class Extreme extends Aggregator {
   private static final long serialVersionUID = 1;
 

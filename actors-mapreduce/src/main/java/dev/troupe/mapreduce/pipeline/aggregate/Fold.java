@@ -17,10 +17,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** An aggregate of the user's own, in the four functions of Hazelcast Jet's. */
-@InternalApi
 public final class Fold extends Aggregator {
   private static final long serialVersionUID = 1;
 
@@ -130,6 +128,13 @@ public final class Fold extends Aggregator {
     public Object result() {
       Function<Object, Object> code = finish.as();
       return finish.nonNull(code.apply(state));
+    }
+
+    /** The user's function gets a copy, since it may change a state's lists and maps. */
+    @Override
+    public Object resultSoFar() {
+      Function<Object, Object> code = finish.as();
+      return finish.nonNull(code.apply(hasCollections ? modifiable(state) : state));
     }
   }
 

@@ -8,13 +8,11 @@ import dev.troupe.mapreduce.task.type.ByteSource;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An exact percentile. The counts reach a reduce task before the sorted values do, so it knows
  * which two it needs, and holds no other.
  */
-@InternalApi
 public final class Percentile extends Aggregator {
   private static final long serialVersionUID = 1;
 
@@ -56,6 +54,11 @@ public final class Percentile extends Aggregator {
   @Override
   RowType result() {
     return continuous ? RowType.of(Double.class) : value.result();
+  }
+
+  @Override
+  boolean needsSortedValues() {
+    return true;
   }
 
   @Override

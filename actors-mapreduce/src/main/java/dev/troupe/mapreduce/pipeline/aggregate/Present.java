@@ -7,10 +7,8 @@ import dev.troupe.mapreduce.task.type.ByteSource;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Aggregates the values that are not missing, and has no result without any. */
-@InternalApi
 public final class Present extends Aggregator {
   private static final long serialVersionUID = 1;
 
@@ -35,6 +33,11 @@ public final class Present extends Aggregator {
   @Override
   void check(RowType rows) {
     inner.check(values(rows));
+  }
+
+  @Override
+  boolean needsSortedValues() {
+    return inner.needsSortedValues();
   }
 
   @Override
@@ -79,6 +82,11 @@ public final class Present extends Aggregator {
     @Override
     public Object result() {
       return any ? Optional.of(state.result()) : Optional.empty();
+    }
+
+    @Override
+    public Object resultSoFar() {
+      return any ? Optional.of(state.resultSoFar()) : Optional.empty();
     }
   }
 }

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a group's row of its key and its aggregates. */
-@InternalApi
 public sealed interface ResultRow extends Serializable {
 
   /** The row's type. */
@@ -79,7 +77,6 @@ public sealed interface ResultRow extends Serializable {
   }
 
   /** See {@link #alone}. */
-  @InternalApi
   record Alone(RowType type) implements ResultRow {
     @Override
     public Object make(Object key, Object[] aggregates) {
@@ -88,7 +85,6 @@ public sealed interface ResultRow extends Serializable {
   }
 
   /** See {@link #function}. */
-  @InternalApi
   record ByFunction(UserFunction code) implements ResultRow {
     @Override
     public RowType type() {
@@ -108,7 +104,6 @@ public sealed interface ResultRow extends Serializable {
    * @param ofKey how many of its components the key fills
    * @param spread whether they are the components of the key's record
    */
-  @InternalApi
   record AsRecord(RowType type, int ofKey, boolean spread) implements ResultRow {
     @Override
     public Object make(Object key, Object[] aggregates) {

@@ -8,10 +8,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The sum or the mean of numbers. */
-@InternalApi
 public final class Total extends Aggregator {
   private static final long serialVersionUID = 1;
 

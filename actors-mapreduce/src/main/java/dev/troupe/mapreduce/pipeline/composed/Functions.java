@@ -7,13 +7,11 @@ import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Functions that stand in a plan where a user's would. They are records and not lambdas, so that a
  * worker of a later release finds them under the same names.
  */
-@InternalApi
 public final class Functions {
   private Functions() {}
 

@@ -12,15 +12,12 @@ import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The function that numbers a sorted group's rows. It holds only the order of the last row. */
-@InternalApi
 public final class Ranks implements GroupFn<Object, Object, Object> {
   private static final long serialVersionUID = 1;
 
   /** Says which number the rows of a tie get, as the function of that name does in SQL. */
-  @InternalApi
   public enum Kind {
     ROW_NUMBER("rowNumber"),
     RANK("rank"),

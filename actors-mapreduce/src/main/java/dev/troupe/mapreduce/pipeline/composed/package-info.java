@@ -1,2 +1,2 @@
-/** The functions that make semi, anti and cross joins and ranks of the other operators. */
+/** The functions that make semi, anti and cross joins, ranks and offsets of the other operators. */
 package dev.troupe.mapreduce.pipeline.composed;

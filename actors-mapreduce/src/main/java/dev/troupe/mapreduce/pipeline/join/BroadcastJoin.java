@@ -11,14 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Joins each row with a table that the task holds whole.
  *
  * @param stage has written the right table
  */
-@InternalApi
 public record BroadcastJoin(JoinSpec join, int stage) implements Step {
   /** The parameter with the memory that a task's broadcast tables may take. */
   public static final String LIMIT = "job.stage.broadcast-bytes";
@@ -41,7 +39,6 @@ public record BroadcastJoin(JoinSpec join, int stage) implements Step {
   }
 
   /** Fails the first task that has seen too many rows, before they have all been gathered. */
-  @InternalApi
   public record Guard(Site site) implements Step {
     @Override
     public Consumer<Object> before(Consumer<Object> next, Task task) {

@@ -5,14 +5,12 @@ import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The shuffle of a join. The map side appends each row to a block of its key's bucket, so the
  * engine sorts only blocks. Neither the number of buckets nor any limit follows the heap, so the
  * rows come out in the same order in every run.
  */
-@InternalApi
 public record BucketJoin(JoinSpec join) implements Shuffle {
   /** The parameter with the number of buckets, which all stages of a pipeline share. */
   public static final String BUCKETS = "job.stage.buckets";

@@ -7,7 +7,6 @@ import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An inner {@link BucketJoin} that sends only the left rows which may have a partner. The right
@@ -15,7 +14,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param gathered the number under which the output of the {@link KeyGathering} is known
  */
-@InternalApi
 public record FilteredJoin(BucketJoin plain, int gathered) implements Shuffle {
 
   /** The counter of the left rows that were not sent. */

@@ -16,10 +16,8 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One table of a join, and its key. */
-@InternalApi
 public record JoinSide(RowType rows, UserFunction key) implements Serializable {
 
   /** Appends a key's bytes, and tells whether it has no missing part. */

@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A join as the user has described it. */
-@InternalApi
 public record JoinSpec(JoinKind kind, JoinSide left, JoinSide right, UserFunction result)
     implements Serializable {
 

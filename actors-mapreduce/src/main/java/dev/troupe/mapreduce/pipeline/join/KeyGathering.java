@@ -15,14 +15,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The shuffle before a {@link FilteredJoin}. It keeps the right table's blocks as they are, and
  * makes a {@link KeyFilter} of their keys. So the filter fits the rows that are joined, even if the
  * user's functions would give others the next time.
  */
-@InternalApi
 public record KeyGathering(JoinSpec join) implements Shuffle {
 
   /** The least {@code record.max-bytes} with which it works. */

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import java.util.Arrays;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides when a block of rows is sent. The engine takes a block for one value, so it must stay
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param full the length at which it is sent
  * @param most the longest value
  */
-@InternalApi
 public record BlockLimits(int header, int full, int most) {
 
   /** Blocks of about this size. */

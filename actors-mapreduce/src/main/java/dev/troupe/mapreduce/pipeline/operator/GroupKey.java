@@ -5,14 +5,12 @@ import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.io.Serializable;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The key by which rows are grouped.
  *
  * @param function null if all rows are one group, or if the row is its own key
  */
-@InternalApi
 public record GroupKey(UserFunction function, RowType type) implements Serializable {
   /** All rows are one group. */
   public static final GroupKey NONE = new GroupKey(null, RowType.of(Nothing.class));

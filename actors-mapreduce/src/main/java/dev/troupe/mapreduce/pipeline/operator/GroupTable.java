@@ -7,13 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps something for each group that a map side has met, within a bound of memory. Its owner
  * empties it when it is full, so nothing in a result may depend on when that happens.
  */
-@InternalApi
 public final class GroupTable<G> {
   /** The sort buffer takes three eighths of the heap, and broadcast tables a quarter. */
   private static final long LIMIT = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);

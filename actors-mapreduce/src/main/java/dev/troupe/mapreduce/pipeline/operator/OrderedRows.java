@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The shuffle that sorts rows within their groups. A sort has one group, a top keeps the first rows
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param limit how many rows of each group are kept
  * @param function takes each group's rows; null if they pass as they are
  */
-@InternalApi
 public record OrderedRows(
     RowType rows,
     GroupKey key,
@@ -47,6 +45,11 @@ public record OrderedRows(
   /** All rows in one file, as they come. */
   public static Shuffle gather(RowType rows, Site site) {
     return of(rows, GroupKey.NONE, SortKey.NONE, ALL, null, Partitioning.SINGLE, "broadcast", site);
+  }
+
+  /** Likewise for a result. */
+  public static Shuffle oneFile(RowType rows, Site site) {
+    return of(rows, GroupKey.NONE, SortKey.NONE, ALL, null, Partitioning.SINGLE, "one file", site);
   }
 
   /** One of each set of equal rows. */

@@ -5,10 +5,8 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Packs rows into blocks for a later stage, so that the engine handles few pairs. */
-@InternalApi
 public final class RowBlocks implements Sink {
   private static final int BLOCK_BYTES = 16 << 10;
 

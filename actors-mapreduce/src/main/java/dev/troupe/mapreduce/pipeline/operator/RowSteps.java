@@ -5,15 +5,12 @@ import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The steps that only call the user's function. */
-@InternalApi
 public final class RowSteps {
   private RowSteps() {}
 
   /** Keeps some rows. */
-  @InternalApi
   public record Filtering(UserFunction test) implements Step {
     @Override
     public Consumer<Object> before(Consumer<Object> next, Task task) {
@@ -36,7 +33,6 @@ public final class RowSteps {
   }
 
   /** Makes one row of each. */
-  @InternalApi
   public record Mapping(UserFunction function) implements Step {
     @Override
     public Consumer<Object> before(Consumer<Object> next, Task task) {
@@ -57,7 +53,6 @@ public final class RowSteps {
   }
 
   /** Makes any number of rows of each. */
-  @InternalApi
   public record FlatMapping(UserFunction function) implements Step {
     @Override
     public Consumer<Object> before(Consumer<Object> next, Task task) {

@@ -5,14 +5,11 @@ import java.io.Serializable;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** An operator that brings rows together, and so is the middle of a stage. */
-@InternalApi
 public interface Shuffle extends Serializable {
 
   /** How groups are divided among reduce tasks. */
-  @InternalApi
   enum Partitioning {
     HASH,
     /** The group is a bucket's number, and each task gets as many of them. */
@@ -25,7 +22,6 @@ public interface Shuffle extends Serializable {
   }
 
   /** The reduce side. */
-  @InternalApi
   interface Receiver {
 
     /** Takes the values of one group; it need not read them all. */
@@ -46,7 +42,7 @@ public interface Shuffle extends Serializable {
   /** The reduce side, which passes its rows on. */
   Receiver receiver(Consumer<Object> next, Task task);
 
-  /** The user's line; null in the plan of a release that has not noted it. */
+  /** The user's line; null in a stored plan that lacks it. */
   Site site();
 
   /** How its groups are divided. */

@@ -3,10 +3,8 @@ package dev.troupe.mapreduce.pipeline.operator;
 import dev.troupe.mapreduce.task.batch.KeySieve;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes a task's rows, and may hold some back until they end. */
-@InternalApi
 public interface Sink extends Consumer<Object> {
 
   /** Passes on whatever is held back. */

@@ -11,16 +11,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The values by which rows are ordered. It makes bytes that have the same order. */
-@InternalApi
 public record SortKey(List<Part> parts) implements Serializable {
   /** All rows are equal. */
   public static final SortKey NONE = new SortKey(List.of());
 
   /** One value, and its direction. */
-  @InternalApi
   public record Part(UserFunction value, boolean descending) implements Serializable {
     private BiConsumer<Object, ByteSink> writer() {
       Function<Object, Object> code = value.as();

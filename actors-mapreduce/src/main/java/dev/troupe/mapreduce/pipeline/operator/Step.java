@@ -2,10 +2,8 @@ package dev.troupe.mapreduce.pipeline.operator;
 
 import java.io.Serializable;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes rows of each row by itself, so it is fused into the task that has the row. */
-@InternalApi
 public interface Step extends Serializable {
 
   /** Takes rows, and passes its results on. */

@@ -5,10 +5,8 @@ import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The task that an operator runs in. */
-@InternalApi
 public interface Task {
 
   /** The bytes that a task may fill with broadcast tables, or with one group's lists. */

@@ -7,10 +7,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The values that a declared filter lets through. */
-@InternalApi
 public sealed interface ValueSet extends Serializable {
 
   /** The set of just these values, which is ready once {@link #map} has given them one type. */
@@ -28,7 +26,6 @@ public sealed interface ValueSet extends Serializable {
   List<RowFilter.Range> ranges();
 
   /** The values between two ends, of which an open one is null. */
-  @InternalApi
   record Range(Object least, boolean withLeast, Object greatest, boolean withGreatest)
       implements ValueSet {
     @Override
@@ -53,7 +50,6 @@ public sealed interface ValueSet extends Serializable {
   }
 
   /** Single values, sorted. */
-  @InternalApi
   record Listed(List<Object> values) implements ValueSet {
     /** Each task is told the ranges, so neighbours share one where there are more values. */
     private static final int MOST_RANGES = 100;

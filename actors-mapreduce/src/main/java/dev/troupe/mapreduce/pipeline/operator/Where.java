@@ -10,10 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A declared filter. It tests each row, whether or not the reader has skipped some. */
-@InternalApi
 public record Where(UserFunction column, ValueSet values) implements Step {
 
   /** Throws the user's mistake unless the condition's values are exactly values of the column. */

@@ -9,10 +9,8 @@ import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.io.Serializable;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The end of a stage's rows. */
-@InternalApi
 public sealed interface Destination extends Serializable {
 
   /** The pipeline's result; throws the user's mistake if such rows cannot be written so. */
@@ -42,7 +40,6 @@ public sealed interface Destination extends Serializable {
    *
    * @param name of its folder within the output; null if it is the whole output
    */
-  @InternalApi
   record Result(OutputKind kind, List<String> foldersBy, RowType rows, Site site, String name)
       implements Destination {
 
@@ -63,7 +60,6 @@ public sealed interface Destination extends Serializable {
   }
 
   /** The map side of a shuffle, which may be that of a later stage. */
-  @InternalApi
   record ToShuffle(Shuffle shuffle, int table) implements Destination {
     @Override
     public Sink open(Task task) {
@@ -82,7 +78,6 @@ public sealed interface Destination extends Serializable {
   }
 
   /** A file of rows, for later stages. */
-  @InternalApi
   record ToRows(RowType rows) implements Destination {
     @Override
     public Sink open(Task task) {

@@ -11,14 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Steps that are fused, and the destination of their rows. */
-@InternalApi
 public record Flow(List<Step> steps, Destination end) implements Serializable {
 
   /** A flow at work in one task. */
-  @InternalApi
   public static final class Running {
     private final Sink end;
     private final Consumer<Object> first;

@@ -1,24 +1,22 @@
 package dev.troupe.mapreduce.pipeline.plan;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.migration.HashedParameters;
 import dev.troupe.mapreduce.pipeline.join.BucketJoin;
 import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
 import dev.troupe.mapreduce.pipeline.join.JoinKind;
 import dev.troupe.mapreduce.pipeline.join.KeyGathering;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
-import dev.troupe.mapreduce.task.JobFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The stage of an inner join as two jobs: the first reads the right table, and the second the left
  * one through a filter of the right keys. A plan has no such halves, because only the run knows the
  * tables' sizes. Both have the stage's number.
  */
-@InternalApi
 public record JoinHalves(Stage whole, List<Stage.Feed> left, List<Stage.Feed> right) {
 
   /** The parameter that makes a job one of the halves. */
@@ -58,13 +56,18 @@ public record JoinHalves(Stage whole, List<Stage.Feed> left, List<Stage.Feed> ri
     };
   }
 
-  /** The parameters that a half needs. A worker of release 0.5 would take it for the whole. */
+  /** Whether a job with these parameters runs a first half. */
+  public static boolean isFirst(Parameters parameters) {
+    return parameters.get(HALF, "").equals(FIRST);
+  }
+
+  /** The parameters that a half needs. */
   public static Map<String, String> parametersOf(Stage stage) {
     if (stage.shuffle() instanceof KeyGathering) {
-      return Map.of(HALF, FIRST, JobFormat.NEEDS_TABLES, "true");
+      return Map.ofEntries(Map.entry(HALF, FIRST), HashedParameters.OPERATORS);
     }
     return stage.shuffle() instanceof FilteredJoin
-        ? Map.of(HALF, SECOND, JobFormat.NEEDS_TABLES, "true")
+        ? Map.ofEntries(Map.entry(HALF, SECOND), HashedParameters.OPERATORS)
         : Map.of();
   }
 

@@ -7,10 +7,8 @@ import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A table of a pipeline, with the way in which it is made. Nodes are told apart by identity. */
-@InternalApi
 public sealed interface Node {
 
   /** The type of its rows. */
@@ -29,24 +27,19 @@ public sealed interface Node {
   }
 
   /** One of the pipeline's inputs. */
-  @InternalApi
   record Source(int position, InputKind kind, RowType type, Site site)
       implements Node, Stage.Origin {}
 
   /** The result of a step. */
-  @InternalApi
   record Stepped(Node from, Step step, RowType type) implements Node {}
 
   /** The rows of several tables. */
-  @InternalApi
   record Union(List<Node> parts, RowType type) implements Node {}
 
   /** The result of a shuffle. */
-  @InternalApi
   record Shuffled(List<Node> tables, Shuffle shuffle, RowType type) implements Node {}
 
   /** A join whose right table is broadcast. */
-  @InternalApi
   record Broadcast(Node left, Node right, JoinSpec join) implements Node {
     @Override
     public RowType type() {

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.type.FunctionStream;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.filter.RowFilter;
@@ -14,13 +15,26 @@ import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
-/** The stages of a pipeline, in the order in which they run. The last one writes a result. */
-@InternalApi
-public record Plan(String name, List<Stage> stages) implements Serializable {
+/**
+ * The stages of a pipeline, in the order in which they run. The last one writes a result.
+ *
+ * @param watched the lines of functions that change something of which a task can make no copy
+ */
+public record Plan(String name, List<Stage> stages, List<Site> watched) implements Serializable {
+
+  /** A stored plan may lack the last component. */
+  public Plan {
+    watched = watched == null ? List.of() : List.copyOf(watched);
+  }
+
+  /** The same with these lines watched. */
+  public Plan watching(List<Site> lines) {
+    return new Plan(name, stages, lines);
+  }
 
   /** The pipeline's results. */
   public List<Destination.Result> results() {
@@ -75,14 +89,24 @@ public record Plan(String name, List<Stage> stages) implements Serializable {
     }
   }
 
+  /** Reads a plan whose functions will not be called. */
+  public static Plan of(byte[] bytes, ClassLoader loader) {
+    return of(bytes, loader, same -> same, 0);
+  }
+
   /**
    * Reads a plan whose functions are classes of this loader. Only a job's own task may do that.
    *
    * @param wrapper gives the function that the plan calls for each of the user's
+   * @param task tells the reader from all others, for the seeds of its random generators
    */
-  public static Plan of(byte[] bytes, ClassLoader loader, UnaryOperator<UserFunction> wrapper) {
+  public static Plan of(
+      byte[] bytes, ClassLoader loader, UnaryOperator<UserFunction> wrapper, long task) {
+    long salt = new SplittableRandom(task).nextLong();
     try {
-      return (Plan) FunctionStream.read(bytes, loader, wrapper);
+      return (Plan)
+          FunctionStream.read(
+              bytes, loader, wrapper, drawn -> new SplittableRandom(drawn ^ salt).nextLong());
     } catch (IOException | ClassNotFoundException e) {
       throw new InvalidJobException(
           "the pipeline's plan cannot be read, so this worker has other classes than the submitter: "

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.plan;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.operator.OrderedRows;
+import dev.troupe.mapreduce.pipeline.operator.RowSteps;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.type.RowType;
@@ -12,16 +13,18 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes a stage of each shuffle. The steps behind a shuffle run in its reduce tasks, and so does
  * the map side of the next shuffle, so an aggregate shrinks a join's rows before they are written.
+ * A step that draws by chance gives other rows each time that it runs, so its rows are stored
+ * before two ways use them, or two reduce tasks.
  */
-@InternalApi
 public final class Planner {
+  private final Function<Object, Chance> chance;
   private final List<Stage> stages = new ArrayList<>();
   private final IdentityHashMap<Node, Integer> uses = new IdentityHashMap<>();
   private final IdentityHashMap<Node, Stage.Earlier> kept = new IdentityHashMap<>();
@@ -45,18 +48,25 @@ public final class Planner {
   }
 
   /** A table that the pipeline writes. */
-  @InternalApi
   public record Goal(Node table, Destination.Result result) {}
 
-  private Planner() {}
+  private Planner(Function<Object, Chance> chance) {
+    this.chance = chance;
+  }
 
-  /** Throws an {@link InvalidJobException} if the pipeline leaves out one of so many inputs. */
-  public static Plan plan(String name, List<Goal> goals, int inputs) {
-    Planner planner = new Planner();
+  /**
+   * Throws an {@link InvalidJobException} if the pipeline leaves out one of so many inputs.
+   *
+   * @param oneFile whether a result that needs no shuffle gets one, so that one task writes it
+   * @param chance tells that of a step, a join or a shuffle
+   */
+  public static Plan plan(
+      String name, List<Goal> goals, int inputs, boolean oneFile, Function<Object, Chance> chance) {
+    Planner planner = new Planner(chance);
     Set<Node> broadcastTables = Collections.newSetFromMap(new IdentityHashMap<>());
     goals.forEach(goal -> planner.count(goal.table, broadcastTables));
-    goals.forEach(planner::write);
-    Plan plan = new Plan(name, List.copyOf(planner.stages));
+    goals.forEach(goal -> planner.write(goal, oneFile));
+    Plan plan = new Plan(name, List.copyOf(planner.stages), List.of());
     Set<Integer> read =
         plan.sources().stream().map(Node.Source::position).collect(Collectors.toSet());
     for (int input = 0; input < inputs; input++) {
@@ -69,18 +79,25 @@ public final class Planner {
     return plan;
   }
 
-  private void write(Goal goal) {
+  private void write(Goal goal, boolean oneFile) {
     List<Branch> branches = branches(goal.table);
     if (branches.size() == 1 && branches.get(0).origin == null) {
       close(branches.get(0), goal.result);
+    } else if (oneFile) {
+      Shuffle gather = OrderedRows.oneFile(goal.result.rows(), goal.result.site());
+      List<Stage.Feed> feeds =
+          feeds(branches, goal.table.type(), new Destination.ToShuffle(gather, 0));
+      close(new Branch(null, feeds, gather, List.of()), goal.result);
     } else {
       add(feeds(branches, goal.table.type(), goal.result), null, null);
     }
   }
 
-  /** Counts the ways in which each shuffle's rows are used. */
+  /** Counts the ways in which the rows of each shuffle, and of each step that draws, are used. */
   private void count(Node node, Set<Node> broadcastTables) {
-    if (node instanceof Node.Stepped stepped) {
+    if (mayBeKept(node) && uses.merge(node, 1, Integer::sum) > 1) {
+      return;
+    } else if (node instanceof Node.Stepped stepped) {
       count(stepped.from(), broadcastTables);
     } else if (node instanceof Node.Union union) {
       union.parts().forEach(part -> count(part, broadcastTables));
@@ -89,12 +106,32 @@ public final class Planner {
       if (broadcastTables.add(join.right())) {
         count(join.right(), broadcastTables);
       }
-    } else if (node instanceof Node.Shuffled shuffled && uses.merge(node, 1, Integer::sum) == 1) {
+    } else if (node instanceof Node.Shuffled shuffled) {
       shuffled.tables().forEach(table -> count(table, broadcastTables));
     }
   }
 
+  /** Rows whose type is unknown are made again for each use, unless that would give other ones. */
+  private boolean mayBeKept(Node node) {
+    if (node instanceof Node.Stepped stepped) {
+      return chance.apply(stepped.step()) != Chance.NONE;
+    } else if (node instanceof Node.Broadcast join) {
+      return chance.apply(join.join()) != Chance.NONE;
+    }
+    return node instanceof Node.Shuffled shuffled
+        && (node.type().hasCodec() || chance.apply(shuffled.shuffle()) != Chance.NONE);
+  }
+
   private List<Branch> branches(Node node) {
+    if (uses.getOrDefault(node, 1) == 1) {
+      return made(node);
+    } else if (!kept.containsKey(node)) {
+      kept.put(node, keep(made(node), node.type()));
+    }
+    return List.of(Branch.of(kept.get(node)));
+  }
+
+  private List<Branch> made(Node node) {
     if (node instanceof Node.Stepped stepped) {
       return then(branches(stepped.from()), stepped.step());
     } else if (node instanceof Node.Union union) {
@@ -114,23 +151,14 @@ public final class Planner {
     return branches.stream().map(branch -> branch.then(step)).toList();
   }
 
-  /** Rows that are used more than once are kept, unless their type is unknown. */
   private Branch shuffled(Node.Shuffled node) {
-    if (kept.containsKey(node)) {
-      return Branch.of(kept.get(node));
-    }
     List<Stage.Feed> feeds = new ArrayList<>();
     for (int i = 0; i < node.tables().size(); i++) {
       Node table = node.tables().get(i);
       feeds.addAll(
           feeds(branches(table), table.type(), new Destination.ToShuffle(node.shuffle(), i)));
     }
-    Branch open = new Branch(null, feeds, node.shuffle(), List.of());
-    if (uses.get(node) == 1 || !node.type().hasCodec()) {
-      return open;
-    }
-    kept.put(node, keep(open, node.type()));
-    return Branch.of(kept.get(node));
+    return new Branch(null, feeds, node.shuffle(), List.of());
   }
 
   /** The stage that writes this table to one file. */
@@ -154,7 +182,9 @@ public final class Planner {
             && next.shuffle().partitioning() != Shuffle.Partitioning.RANGE;
     List<Stage.Feed> feeds = new ArrayList<>();
     for (Branch branch : branches) {
-      if (branch.origin != null) {
+      if (branch.origin != null && needsEqualAttempts(end) && isUnrepeatable(branch.steps)) {
+        feeds.add(new Stage.Feed(keep(List.of(branch), rows), new Flow(List.of(), end)));
+      } else if (branch.origin != null) {
         feeds.add(new Stage.Feed(branch.origin, new Flow(branch.steps, end)));
       } else if (sendsEarly) {
         feeds.add(new Stage.Feed(new Stage.Earlier(close(branch, end), null), null));
@@ -163,6 +193,40 @@ public final class Planner {
       }
     }
     return feeds;
+  }
+
+  /** Reduce tasks may read different attempts of a map task (§3.3). */
+  private static boolean needsEqualAttempts(Destination end) {
+    return end instanceof Destination.ToShuffle next
+        && next.shuffle().partitioning() != Shuffle.Partitioning.SINGLE;
+  }
+
+  /** A filter moves no row to another reduce task, but several may come of one that it has kept. */
+  private boolean isUnrepeatable(List<Step> steps) {
+    boolean multiplies =
+        steps.stream()
+            .anyMatch(
+                step -> step instanceof RowSteps.FlatMapping || step instanceof BroadcastJoin);
+    return steps.stream()
+        .filter(step -> multiplies || !(step instanceof RowSteps.Filtering))
+        .anyMatch(step -> chance.apply(step) == Chance.UNREPEATABLE);
+  }
+
+  private Stage.Earlier keep(List<Branch> branches, RowType rows) {
+    Branch first = branches.get(0);
+    if (!rows.hasCodec()) {
+      throw new InvalidJobException(
+          "the rows of the %s come from chance or the clock, so they must be stored, but are some %s; put them into a record"
+              .formatted(
+                  first.steps.isEmpty()
+                      ? first.shuffle.describe()
+                      : first.steps.get(first.steps.size() - 1).describe(),
+                  rows));
+    }
+    return branches.size() == 1 && first.origin == null
+        ? keep(first, rows)
+        : new Stage.Earlier(
+            add(feeds(branches, rows, new Destination.ToRows(rows)), null, null), rows);
   }
 
   private Stage.Earlier keep(Branch open, RowType rows) {

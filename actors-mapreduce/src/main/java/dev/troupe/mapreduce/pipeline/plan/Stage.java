@@ -10,22 +10,19 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One job of a pipeline.
  *
  * @param number counted from 1
  * @param feeds the job's inputs
- * @param shuffle null in a stage that only maps, which writes a result
+ * @param shuffle null in a stage that only maps
  * @param after takes the shuffle's rows; null without one
  */
-@InternalApi
 public record Stage(int number, List<Feed> feeds, Shuffle shuffle, Flow after)
     implements Serializable {
 
   /** The place that a feed reads. */
-  @InternalApi
   public sealed interface Origin extends Serializable permits Node.Source, Earlier {}
 
   /**
@@ -33,7 +30,6 @@ public record Stage(int number, List<Feed> feeds, Shuffle shuffle, Flow after)
    *
    * @param rows their type; null if that stage has run this one's map side, and written its pairs
    */
-  @InternalApi
   public record Earlier(int stage, RowType rows) implements Origin {}
 
   /**
@@ -41,7 +37,6 @@ public record Stage(int number, List<Feed> feeds, Shuffle shuffle, Flow after)
    *
    * @param flow null if the input has the shuffle's pairs already
    */
-  @InternalApi
   public record Feed(Origin origin, Flow flow) implements Serializable {
 
     /** The declared filters that see the rows as they were read. */

@@ -1,10 +1,13 @@
 package dev.troupe.mapreduce.pipeline.review;
 
 import dev.troupe.mapreduce.pipeline.review.ReachableCode.Use;
+import java.lang.reflect.Field;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -16,12 +19,41 @@ final class Mutations {
   private static final Pattern CHANGING_METHOD =
       Pattern.compile(
           "(add|put|set|compute|merge|append|clear|remove|increment|decrement|getAnd|next).*"
+              + "|(update|accumulate).*"
               + "|(offer|poll|push|pop|insert|delete|retainAll|compareAndSet)(First|Last|CharAt)?");
 
   private Mutations() {}
 
   static boolean isChanging(String method) {
     return CHANGING_METHOD.matcher(method).matches();
+  }
+
+  /** Whether it is one of the JDK's numbers that can change. */
+  static boolean isCounter(Class<?> type) {
+    return Number.class.isAssignableFrom(type)
+        && type.getPackageName().equals("java.util.concurrent.atomic");
+  }
+
+  /**
+   * The calls that add to a collection, and go on with what it had before, as in {@code if
+   * (seen.add(id))}. Code that also clears one may be reusing it for each row.
+   */
+  static Stream<Use> askingWhileAdding(ReachableCode code) {
+    boolean clears = code.uses().anyMatch(use -> use.calls(call -> call.name.equals("clear")));
+    return code.uses()
+        .filter(
+            use ->
+                !clears
+                    && use.calls(
+                        call ->
+                            call.name.matches("add|merge")
+                                && !call.desc.endsWith(")V")
+                                && call.getNext().getOpcode() != Opcodes.POP));
+  }
+
+  /** Whether this changes the object in that field. */
+  static boolean changes(Use use, Field field, UserClasses classes) {
+    return origin(use) instanceof FieldInsnNode read && field.equals(classes.field(read));
   }
 
   /** The read of a field or parameter, or the call, whose value this changes; else null. */

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.review;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -62,6 +64,7 @@ final class ReachableCode {
   private final Deque<Unread> unread = new ArrayDeque<>();
   private final Set<String> objects = new LinkedHashSet<>();
   private final Set<String> calls = new HashSet<>();
+  private final Set<String> targets = new HashSet<>();
   private final List<Handle> handedOver = new ArrayList<>();
   private final List<Use> uses = new ArrayList<>();
 
@@ -95,6 +98,7 @@ final class ReachableCode {
   /** The code calls this method, or one that overrides it. */
   void addCall(String owner, String name, String descriptor) {
     String called = name + descriptor;
+    targets.add(owner + "." + called);
     add(owner, method -> key(method).equals(called));
     if (name.equals("<init>")) {
       addObject(owner);
@@ -120,6 +124,22 @@ final class ReachableCode {
 
   Stream<Use> uses(Field field) {
     return uses().filter(use -> field.equals(use.field));
+  }
+
+  /** Whether it calls or refers to such a method, as in {@code java/lang/Math.random()D}. */
+  boolean calls(Pattern method) {
+    readAll();
+    return targets.stream().anyMatch(method.asMatchPredicate());
+  }
+
+  /** Those of the user's that it uses. */
+  List<Field> staticFields() {
+    return uses()
+        .map(Use::field)
+        .filter(field -> field != null && Modifier.isStatic(field.getModifiers()))
+        .filter(field -> !field.isSynthetic())
+        .distinct()
+        .toList();
   }
 
   /** The functions that this code may hand to the API, as far as that is known before it runs. */

@@ -1,42 +1,42 @@
 package dev.troupe.mapreduce.pipeline.review;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.migration.StageParameters;
 import dev.troupe.mapreduce.pipeline.join.JoinSpec;
-import dev.troupe.mapreduce.pipeline.plan.Destination;
+import dev.troupe.mapreduce.pipeline.plan.Chance;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.type.Site;
-import dev.troupe.mapreduce.task.packing.OutputKinds;
-import dev.troupe.mapreduce.task.table.ParquetValues;
+import java.lang.reflect.Field;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Random;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.MethodInsnNode;
+import java.util.function.Function;
 
 /** Watches one call of {@code define}, and then looks its plan over. */
-@InternalApi
 public final class Review {
-
-  static final String INSTEAD_OF_STATE = "use an aggregate, distinct or inOrder";
 
   /** A table or an output that nothing has used so far. */
   private record Unused(Object value, Site site) {}
 
   private final Object pipeline;
+  private final Parameters parameters;
   private final UserClasses classes;
   private final ReachableCode define;
   private final StaticFields staticFields;
   private final JvmSettings settings = new JvmSettings();
   private final List<Unused> unused = new ArrayList<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private boolean unitesInputs;
 
   /** Begins before {@code define} does. */
-  public Review(Object pipeline) {
+  public Review(Object pipeline, Parameters parameters) {
+    this.parameters = parameters;
     this.pipeline = pipeline;
     classes = new UserClasses(pipeline.getClass());
     define = new ReachableCode(classes, false);
@@ -47,13 +47,6 @@ public final class Review {
                 || (method.name.equals("<init>") && !pipeline.getClass().isHidden()));
     define.addObject(classes.pipeline());
     staticFields = new StaticFields(classes, define);
-  }
-
-  /** Whether such an object gives another value each time that it is asked. */
-  static boolean isCounter(Class<?> type) {
-    return Random.class.isAssignableFrom(type)
-        || (Number.class.isAssignableFrom(type)
-            && type.getPackageName().equals("java.util.concurrent.atomic"));
   }
 
   /** The caller has made a table's node or an output of these nodes or outputs. */
@@ -67,64 +60,75 @@ public final class Review {
     unused.removeIf(one -> one.value == value);
   }
 
-  /** The caller has made a join. */
-  public void joined(JoinSpec join) {
-    JoinKeys.warning(join, classes).ifPresent(warnings::add);
+  /** The caller has made a join of these tables; throws the user's mistake for crossed keys. */
+  public void joined(JoinSpec join, Node left, Node right) {
+    JoinKeys.check(join, !Collections.disjoint(inputs(left), inputs(right)), classes, parameters);
+  }
+
+  private static Set<Integer> inputs(Node table) {
+    Set<Integer> inputs = new HashSet<>();
+    Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Deque<Node> open = new ArrayDeque<>(List.of(table)); !open.isEmpty(); ) {
+      Node node = open.remove();
+      node.sources().stream().filter(seen::add).forEach(open::add);
+      if (node instanceof Node.Source source) {
+        inputs.add(source.position());
+      }
+    }
+    return inputs;
   }
 
   /** {@code define} has returned this; throws the user's mistake if it has dropped a result. */
   public void returned(Object output) {
     used(output);
     for (Unused one : unused) {
-      String text =
-          one.value instanceof Node
-              ? "this table does not reach the output; each method returns a new table, and changes none"
-              : "nothing is written here, since a pipeline has only the one output that define returns; return several with Output.all";
-      if (isDiscarded(one.site)) {
-        throw one.site.mistake(text);
+      if (define
+          .uses()
+          .anyMatch(use -> use.site().equals(one.site) && DroppedTables.isDropped(use, define))) {
+        throw one.site.mistake(
+            one.value instanceof Node
+                ? "this table does not reach the output; each method returns a new table, and changes none"
+                : "nothing is written here, since a pipeline has only the one output that define returns; return several with Output.all");
       }
-      warnings.add(one.site + ": " + text); // a parameter may choose among several
     }
   }
 
-  /** Whether the line is a statement that makes a table or an output, and keeps it nowhere. */
-  private boolean isDiscarded(Site site) {
-    return define
-        .uses()
-        .anyMatch(
-            use ->
-                use.site().equals(site)
-                    && use.step() instanceof MethodInsnNode call
-                    && call.owner.startsWith(ReachableCode.API)
-                    && call.getNext().getOpcode() == Opcodes.POP);
-  }
-
-  /** Throws the user's mistake, or returns the plan with its warnings. */
-  public ReviewedPlan of(Plan plan, Parameters parameters) {
-    TaskCode tasks = new TaskCode(plan, pipeline, classes, warnings::add);
-    settings.check(define, tasks.code(), warnings::add);
-    staticFields.check(tasks.code(), warnings::add);
-    boolean needsMicroseconds =
-        plan.results().stream().anyMatch(result -> writesMicroseconds(result, parameters))
-            && !tasks.truncatesTimes();
-    if (needsMicroseconds) {
-      tasks
-          .nanoseconds()
-          .ifPresent(
-              site -> warnings.add(site + ": a time here " + ParquetValues.NANOSECONDS_AHEAD));
+  /**
+   * Throws the user's mistake, or returns the plan.
+   *
+   * @param planner makes one for what is known of the chance in each of its parts
+   */
+  public ReviewedPlan of(Function<Function<Object, Chance>, Plan> planner) {
+    Plan plan = planner.apply(part -> Chance.NONE);
+    TaskCode tasks = TaskCode.of(plan, pipeline, classes);
+    boolean waived = TaskState.isWaived(parameters);
+    for (Field field : tasks.code().staticFields()) {
+      staticFields.check(field, tasks.code(), waived);
+      if (!waived) {
+        new StaticValues(classes, tasks.code()).check(field);
+      }
+    }
+    if (Draws.of(tasks) != Chance.NONE) {
+      Function<Object, Chance> chance = part -> Draws.of(codeOf(part));
+      plan = planner.apply(chance);
+      plan.stages().forEach(stage -> Draws.checkKeys(stage, chance));
+    }
+    if (!waived) {
+      settings.check(define, tasks.code());
+      if (!tasks.changed().isEmpty() || !staticFields.changed(tasks.code()).isEmpty()) {
+        plan = plan.watching(TaskState.check(plan, this::codeOf, staticFields, parameters));
+      }
     }
     return new ReviewedPlan(
-        plan,
-        pipeline.getClass().getName(),
-        List.copyOf(warnings),
-        needsMicroseconds,
-        NewerCode.isIn(plan, pipeline));
+        plan, pipeline.getClass().getName(), StageParameters.of(plan, pipeline), unitesInputs);
   }
 
-  private static boolean writesMicroseconds(Destination.Result result, Parameters parameters) {
-    String kind = parameters.get(OutputKinds.KIND, result.kind().name().toLowerCase(Locale.ROOT));
-    return (kind.equals("parquet") || kind.equals("delta"))
-        && parameters.get(ParquetValues.TIMESTAMPS, "micros").equals("micros")
-        && result.rows().hasTimes();
+  /** Notes that the pipeline reads all its inputs as one table. */
+  public void unitedInputs() {
+    unitesInputs = true;
+  }
+
+  private TaskCode codeOf(Object part) {
+    return TaskCode.ofPart(part, pipeline, classes);
   }
 }

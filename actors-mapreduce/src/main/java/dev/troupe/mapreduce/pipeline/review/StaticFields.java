@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -25,7 +26,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class StaticFields {
 
   private static final String ADVICE =
-      "; a cluster's tasks do not see that. Leave out static, or use a local variable of define";
+      ", but a cluster's tasks do not see that; leave out static, or use a local variable of define";
 
   /** A second run in this JVM may set the same value, and so change nothing. */
   private static final ClassValue<Set<String>> REFUSED =
@@ -47,22 +48,13 @@ final class StaticFields {
   StaticFields(UserClasses classes, ReachableCode define) {
     this.classes = classes;
     this.define = define;
-    List<Field> ofFunctions = staticFields(define.functions());
-    staticFields(define).stream()
+    List<Field> ofFunctions = define.functions().staticFields();
+    define.staticFields().stream()
         .filter(
             field ->
                 ofFunctions.contains(field)
                     || Type.getInternalName(field.getDeclaringClass()).equals(classes.pipeline()))
         .forEach(field -> before.put(field, ContentHash.of(value(field), classes)));
-  }
-
-  private static List<Field> staticFields(ReachableCode code) {
-    return code.uses()
-        .map(Use::field)
-        .filter(field -> field != null && Modifier.isStatic(field.getModifiers()))
-        .filter(field -> !field.isSynthetic())
-        .distinct()
-        .toList();
   }
 
   private static Object value(Field field) {
@@ -73,45 +65,53 @@ final class StaticFields {
     }
   }
 
-  /** Throws the user's mistake, or warns. */
-  void check(ReachableCode tasks, Consumer<String> warnings) {
-    for (Field field : staticFields(tasks)) {
-      Use read = tasks.uses(field).findFirst().orElseThrow();
-      List<Use> ofDefine = define.uses(field).filter(use -> !tasks.has(use.method())).toList();
-      Optional<Use> assignment = ofDefine.stream().filter(Use::assigns).findFirst();
-      Optional<Use> writer =
-          define
-              .uses()
-              .filter(use -> !tasks.has(use.method()) && writesInto(field, use, tasks))
-              .findFirst();
-      boolean configures = writer.filter(use -> isOnlyWriter(use, tasks)).isPresent();
-      Use blamed = assignment.or(() -> writer).or(() -> ofDefine.stream().findFirst()).orElse(read);
-      String what =
-          "the static field %s, which a function uses at %s"
-              .formatted(field.getName(), read.site());
-      Set<String> refused = REFUSED.get(field.getDeclaringClass());
-      boolean changed =
-          before.containsKey(field) && before.get(field) != ContentHash.of(value(field), classes);
-      if (!configures && changes(tasks, field)) { // a cache may be filled by both
-        if (isCounter(field.getType()) || remembers(tasks, field)) {
-          warnings.accept(
-              "%s: a function changes the static field %s, so its value depends on which tasks share a JVM; %s"
-                  .formatted(read.site(), field.getName(), Review.INSTEAD_OF_STATE));
-        } else if (writer.isPresent() || (changed && !ofDefine.isEmpty())) {
-          warnings.accept(blamed.site() + ": define changes " + what + ADVICE);
-        }
-      } else if ((changed && (configures || !ofDefine.isEmpty()))
-          || refused.contains(field.getName())
-          || (assignment.isPresent() && hasLostItsFirstValue(field, tasks))) {
-        refused.add(field.getName());
-        throw blamed.site().mistake("the pipeline sets " + what + ADVICE);
-      } else if (changed
-          || writer.isPresent()
-          || assignment.isPresent()
-          || hasLostItsFirstValue(field, tasks)) {
-        warnings.accept(blamed.site() + ": code outside the tasks can set " + what + ADVICE);
+  /** Throws the user's mistake if the pipeline has set a field that the tasks use. */
+  void check(Field field, ReachableCode tasks, boolean waived) {
+    Use read = tasks.uses(field).findFirst().orElseThrow();
+    List<Use> outside = define.uses().filter(use -> !tasks.has(use.method())).toList();
+    List<Use> ofDefine = outside.stream().filter(use -> field.equals(use.field())).toList();
+    Optional<Use> assignment = ofDefine.stream().filter(Use::assigns).findFirst();
+    Optional<Use> writer =
+        outside.stream().filter(use -> writesInto(field, use, tasks)).findFirst();
+    Use blamed = assignment.or(() -> writer).or(() -> ofDefine.stream().findFirst()).orElse(read);
+    String what =
+        "the static field %s, which a function uses at %s%s"
+            .formatted(field.getName(), read.site(), ADVICE);
+    Set<String> refused = REFUSED.get(field.getDeclaringClass());
+    boolean changed =
+        before.containsKey(field) && before.get(field) != ContentHash.of(value(field), classes);
+    boolean isCache = changes(tasks, field); // both may fill it
+    boolean sets =
+        writer.isPresent()
+            || (isCache
+                ? assignment.isPresent() || outside.stream().anyMatch(use -> fills(field, use))
+                : !ofDefine.isEmpty());
+    boolean lost = !isCache && hasLostItsFirstValue(field, tasks);
+    if ((changed && sets)
+        || (lost && assignment.isPresent())
+        || refused.contains(field.getName())) {
+      refused.add(field.getName());
+      if (!waived || !isCache) {
+        throw blamed.site().mistake("the pipeline sets " + what);
       }
+    } else if (!waived && (lost || (writer.isPresent() && !before.containsKey(field)))) {
+      throw TaskState.mistake(blamed.site(), "code outside the tasks has set " + what);
     }
+  }
+
+  /** The fields that this code of the tasks seems to change, but for generators and counters. */
+  List<Field> changed(ReachableCode code) {
+    boolean setsElement = code.uses().anyMatch(use -> use.step() instanceof InsnNode);
+    return code.staticFields().stream()
+        .filter(field -> !RandomGenerator.class.isAssignableFrom(field.getType()))
+        .filter(field -> !Mutations.isCounter(field.getType()))
+        .filter(
+            field ->
+                code.uses().anyMatch(use -> Mutations.changes(use, field, classes))
+                    || (TaskState.isCollection(field.getType())
+                        ? code.uses(field).anyMatch(Use::assigns)
+                        : changes(code, field) || (setsElement && field.getType().isArray())))
+        .toList();
   }
 
   /** Whether this seems to change what the field holds, as through a singleton's getter. */
@@ -132,35 +132,10 @@ final class StaticFields {
         && ContentHash.holds(value(field), part.getDeclaringClass(), classes);
   }
 
-  /** Whether tasks never assign this field, and define has no object of its own with it. */
-  private boolean isOnlyWriter(Use use, ReachableCode tasks) {
-    return use.step() instanceof FieldInsnNode part
-        && tasks
-            .uses(use.field())
-            .noneMatch(own -> own.assigns() && !own.method().name.equals("<init>"))
-        && define
-            .uses()
-            .filter(own -> !tasks.has(own.method()))
-            .noneMatch(
-                own ->
-                    own.calls(call -> call.owner.equals(part.owner) && call.name.equals("<init>")));
-  }
-
-  /** Whether the code changes a collection in the field, other than as a cache is filled. */
-  private boolean remembers(ReachableCode code, Field field) {
-    return code.uses()
-        .anyMatch(
-            use ->
-                Mutations.origin(use) instanceof FieldInsnNode read
-                    && field.equals(classes.field(read))
-                    && use.calls(call -> !call.name.equals("computeIfAbsent")));
-  }
-
-  /** Whether such a value is likely to count or to remember rows, and not to be a cache. */
-  private static boolean isCounter(Class<?> type) {
-    return (type.isPrimitive() && type != boolean.class)
-        || Review.isCounter(type)
-        || Set.class.isAssignableFrom(type);
+  /** Whether this changes a collection in the field, other than as a cache is filled. */
+  private boolean fills(Field field, Use use) {
+    return Mutations.changes(use, field, classes)
+        && use.calls(call -> !call.name.equals("computeIfAbsent"));
   }
 
   /** Whether the code assigns the field, or seems to change the object in it. */
@@ -190,7 +165,7 @@ final class StaticFields {
     }
     ReachableCode initializers = new ReachableCode(classes, true);
     initializers.add(classes.pipeline(), method -> method.name.equals("<clinit>"));
-    for (Field used : staticFields(tasks)) {
+    for (Field used : tasks.staticFields()) {
       initializers.add(
           Type.getInternalName(used.getDeclaringClass()), method -> method.name.equals("<clinit>"));
     }

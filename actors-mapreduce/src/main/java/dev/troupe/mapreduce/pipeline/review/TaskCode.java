@@ -1,31 +1,31 @@
 package dev.troupe.mapreduce.pipeline.review;
 
-import dev.troupe.mapreduce.pipeline.operator.ValueSet;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.review.ReachableCode.Use;
+import dev.troupe.mapreduce.pipeline.type.FunctionStream;
 import dev.troupe.mapreduce.pipeline.type.RowType;
-import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.Target;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
-import dev.troupe.mapreduce.task.table.ParquetValues;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -33,130 +33,163 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** The code that a plan's tasks may run, and the values that they get with it. */
+/**
+ * The code that tasks may run for a plan or a part of one, and the values that they get with it.
+ */
 final class TaskCode {
 
-  /** A value of a function that may carry something from row to row. */
-  private record State(Object value, Site site, Predicate<Use> changedBy) {}
+  /**
+   * A value that a lambda has captured, the name of the lambda's method, and its variable there.
+   */
+  private record Captured(Object value, String method, int variable) {}
 
-  /** A value that a lambda has captured, and the name of the lambda's method. */
-  private record Captured(Object value, String method) {}
-
-  private static final List<Class<?>> CONTAINERS =
-      List.of(
-          Collection.class,
-          Map.class,
-          Appendable.class,
-          BitSet.class,
-          StringJoiner.class,
-          AtomicBoolean.class,
-          AtomicReference.class);
-
-  private final List<State> states = new ArrayList<>();
   private final List<Captured> captured = new ArrayList<>();
+  private final List<RandomGenerator> generators = new ArrayList<>();
 
   /** The objects of the user's classes that tasks get. */
   private final List<Object> objects = new ArrayList<>();
 
   private final UserClasses classes;
   private final ReachableCode code;
-  private final Consumer<String> warnings;
+  private int bytes;
 
-  /** Whose values the plan's serialization is at; null between functions. */
-  private UserFunction function;
-
-  private Site nanoseconds;
-
-  /** Throws the user's mistake if a function needs a field that tasks cannot get. */
-  TaskCode(Plan plan, Object pipeline, UserClasses classes, Consumer<String> warnings) {
-    this.warnings = warnings;
+  private TaskCode(Object pipeline, UserClasses classes) {
     this.classes = classes;
     objects.add(pipeline);
     code = new ReachableCode(classes, true);
-    List<Field> leftOut = plan.write(OutputStream.nullOutputStream(), this::see);
-    code.uses()
+  }
+
+  /** Throws the user's mistake if a function needs a field that tasks cannot get. */
+  static TaskCode of(Plan plan, Object pipeline, UserClasses classes) {
+    TaskCode tasks = new TaskCode(pipeline, classes);
+    List<Field> leftOut = plan.write(OutputStream.nullOutputStream(), tasks::seeWithRecords);
+    tasks
+        .code
+        .uses()
         .filter(use -> use.field() != null && !Modifier.isStatic(use.field().getModifiers()))
         .filter(use -> use.field().getDeclaringClass().isInstance(pipeline))
         .forEach(use -> checkField(use, pipeline, leftOut));
-    states.forEach(this::warnOf);
-    code.uses().forEach(use -> checkChange(use, pipeline));
+    return tasks;
+  }
+
+  /** That of the functions in a part of a plan, which is known to be serializable. */
+  static TaskCode ofPart(Object part, Object pipeline, UserClasses classes) {
+    TaskCode tasks = new TaskCode(pipeline, classes);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      FunctionStream.write(part, out, tasks::see);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    tasks.bytes = out.size();
+    return tasks;
   }
 
   ReachableCode code() {
     return code;
   }
 
-  private void see(Object object) {
-    if (object instanceof UserFunction next) {
-      function = next;
-    } else if (object instanceof ValueSet || object instanceof Field) {
-      function = null;
-    } else if (object instanceof SerializedLambda lambda) {
-      see(Target.of(lambda));
-      // The stream shows only a stand-in for a time or an adder.
-      for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
-        Object value = lambda.getCapturedArg(i);
-        checkCaptured(value);
-        captured.add(new Captured(value, lambda.getImplMethodName()));
-        if (function != null && Mutations.isChanging(lambda.getImplMethodName())) {
-          warnOfContainer(value, function.site()); // as in seen::add
-        }
-      }
-    } else if (object instanceof Target target) {
-      code.addCall(target.owner(), target.name(), target.descriptor());
-    } else if (object instanceof RowType type && type.raw().isRecord()) {
+  List<RandomGenerator> generators() {
+    return generators;
+  }
+
+  /** Whether a task cannot try copies of this part. */
+  boolean isLarge() {
+    return bytes > UserFunction.MAX_COPIED_BYTES;
+  }
+
+  private void seeWithRecords(Object object) {
+    see(object);
+    if (object instanceof RowType type && type.raw().isRecord()) {
       String name = Type.getInternalName(type.raw());
       code.add(name, method -> method.name.equals("<init>"));
       for (RecordComponent component : type.raw().getRecordComponents()) {
         code.addCall(name, component.getName(), Type.getMethodDescriptor(component.getAccessor()));
       }
-    } else {
-      String type = Type.getInternalName(object.getClass());
-      code.addObject(type);
-      if (classes.has(type)) {
-        objects.add(object);
-      }
-      checkCaptured(object);
     }
   }
 
-  private void checkCaptured(Object value) {
-    if (function != null) {
-      RowType result = function.result();
-      checkValue(value, function.site(), !result.hasCodec() || result.hasTimes());
+  private void see(Object object) {
+    if (object instanceof SerializedLambda lambda) {
+      see(Target.of(lambda));
+      capture(lambda);
+    } else if (object instanceof Target target) {
+      code.addCall(target.owner(), target.name(), target.descriptor());
+    } else if (object instanceof RandomGenerator generator) {
+      generators.add(generator);
+    } else if (classes.has(Type.getInternalName(object.getClass()))) {
+      code.addObject(Type.getInternalName(object.getClass()));
+      objects.add(object);
     }
   }
 
-  private void checkValue(Object value, Site site, boolean mayBeWritten) {
-    if (value != null && Review.isCounter(value.getClass())) {
-      states.add(new State(value, site, use -> true));
-    } else if ((value instanceof int[] || value instanceof long[] || value instanceof double[])
-        && Array.getLength(value) == 1) {
-      states.add(new State(value, site, use -> use.step() instanceof InsnNode));
-    } else if (mayBeWritten && ParquetValues.hasNanoseconds(value)) {
-      nanoseconds = site;
+  /** The stream shows only a stand-in for an adder, so the values come from the lambda. */
+  private void capture(SerializedLambda lambda) {
+    List<Type> types =
+        new ArrayList<>(List.of(Type.getArgumentTypes(lambda.getImplMethodSignature())));
+    if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic) {
+      types.add(0, Type.getObjectType(lambda.getImplClass()));
+    }
+    for (int i = 0, variable = 0; i < lambda.getCapturedArgCount(); i++) {
+      captured.add(new Captured(lambda.getCapturedArg(i), lambda.getImplMethodName(), variable));
+      variable += types.get(i).getSize();
     }
   }
 
-  /** Warns if this changes a collection, a builder or a number that came with a function. */
-  private void checkChange(Use use, Object pipeline) {
+  /** The captured values, and those of the fields that the code uses, by identity. */
+  Set<Object> held() {
+    return byIdentity(
+        Stream.concat(
+            captured.stream().map(Captured::value),
+            code.uses().map(Use::field).distinct().flatMap(this::values)));
+  }
+
+  /** Those that the code seems to change, and the objects whose fields it assigns. */
+  Set<Object> changed() {
+    Stream<Object> referenced = // as in seen::add
+        captured.stream().filter(one -> Mutations.isChanging(one.method)).map(Captured::value);
+    return byIdentity(Stream.concat(referenced, code.uses().flatMap(this::changedBy)));
+  }
+
+  private static Set<Object> byIdentity(Stream<Object> values) {
+    Set<Object> all = Collections.newSetFromMap(new IdentityHashMap<>());
+    values.filter(Objects::nonNull).forEach(all::add);
+    return all;
+  }
+
+  Stream<Object> changedBy(Use use) {
     AbstractInsnNode origin = Mutations.origin(use);
-    if (origin instanceof VarInsnNode) {
-      // An empty one is there to be filled, so it may be the parameter of any method.
-      captured.stream()
-          .filter(one -> one.method.equals(use.method().name) || isEmpty(one.value))
-          .forEach(one -> warnOfContainer(one.value, use.site()));
-    } else if (origin instanceof FieldInsnNode read) {
-      holders(classes.field(read))
-          .forEach(holder -> warnOfContainer(value(classes.field(read), holder), use.site()));
-    } else if (use.assigns() && !use.method().name.equals("<init>")) {
-      holders(use.field())
+    if (origin instanceof VarInsnNode load) {
+      return captured.stream()
           .filter(
-              holder ->
-                  use.field().getType().isPrimitive() && !pipeline.getClass().isInstance(holder))
-          .findAny()
-          .ifPresent(holder -> warn(use.site(), "field " + use.field().getName()));
+              one ->
+                  one.method.equals(use.method().name)
+                      ? one.variable == load.var
+                      : use.calls(call -> mayBePassedTo(call.owner, one.value)))
+          .map(Captured::value);
+    } else if (origin instanceof FieldInsnNode read) {
+      return values(classes.field(read));
+    } else if (use.step() instanceof InsnNode) { // it sets a number in an array
+      return held().stream().filter(TaskCode::isCell);
     }
+    return use.assigns() && !use.method().name.equals("<init>")
+        ? holders(use.field())
+        : Stream.empty();
+  }
+
+  /** Whether it is an array for one number, by which a lambda gets a variable that it can set. */
+  static boolean isCell(Object value) {
+    return (value instanceof int[] || value instanceof long[] || value instanceof double[])
+        && Array.getLength(value) == 1;
+  }
+
+  /** An empty collection is there to be filled, so it may be the parameter of any method. */
+  private static boolean mayBePassedTo(String owner, Object value) {
+    return (value instanceof Collection<?> elements
+            && elements.isEmpty()
+            && owner.matches(".*(Collection|List|Set|Queue|Deque)"))
+        || (value instanceof Map<?, ?> map && map.isEmpty() && owner.endsWith("Map"))
+        || (value instanceof Number && owner.equals(Type.getInternalName(value.getClass())));
   }
 
   private Stream<Object> holders(Field field) {
@@ -165,47 +198,25 @@ final class TaskCode {
         : objects.stream().filter(field.getDeclaringClass()::isInstance);
   }
 
-  private static boolean isEmpty(Object value) {
-    return (value instanceof Collection<?> elements && elements.isEmpty())
-        || (value instanceof Map<?, ?> map && map.isEmpty())
-        || (value instanceof StringBuilder text && text.isEmpty());
+  private Stream<Object> values(Field field) {
+    return holders(field).map(holder -> value(field, holder)).filter(Objects::nonNull);
   }
 
-  private void warnOfContainer(Object value, Site site) {
-    if (CONTAINERS.stream().anyMatch(type -> type.isInstance(value))) {
-      warn(site, value.getClass().getSimpleName());
-    }
-  }
-
-  private void warnOf(State state) {
-    if (code.uses().anyMatch(state.changedBy)) {
-      warn(state.site, state.value.getClass().getSimpleName());
-    }
-  }
-
-  private void warn(Site site, String what) {
-    warnings.accept(
-        "%s: each task changes its own copy of the function's %s, so the result depends on the number of tasks, unless that is only a cache; %s"
-            .formatted(site, what, Review.INSTEAD_OF_STATE));
-  }
-
-  private void checkField(Use use, Object pipeline, List<Field> leftOut) {
+  private static void checkField(Use use, Object pipeline, List<Field> leftOut) {
     Field field = use.field();
     if (leftOut.contains(field)) {
       throw use.site()
           .mistake(
               "a function uses the field %s, whose value cannot be serialized for the tasks; %s"
                   .formatted(field.getName(), UserFunction.ADVICE));
-    } else if (use.assigns() && field.getType().isPrimitive()) {
-      String text =
-          "a function changes the field %s, but each task has its own copy of the pipeline; %s"
-              .formatted(field.getName(), Review.INSTEAD_OF_STATE);
-      if (!(pipeline instanceof Serializable)) {
-        throw use.site().mistake(text);
-      }
-      warnings.accept(use.site() + ": " + text); // a release has run such pipelines
+    } else if (use.assigns()
+        && field.getType().isPrimitive()
+        && !(pipeline instanceof Serializable)) { // else its author has chosen to have it copied
+      throw use.site()
+          .mistake(
+              "a function changes the field %s, but each task has its own copy of the pipeline; %s"
+                  .formatted(field.getName(), TaskState.INSTEAD));
     }
-    checkValue(value(field, pipeline), use.site(), true);
   }
 
   private static Object value(Field field, Object holder) {
@@ -214,27 +225,5 @@ final class TaskCode {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("UserClasses has opened " + field, e);
     }
-  }
-
-  /** Whether the code may round times itself. */
-  boolean truncatesTimes() {
-    return code.uses()
-        .anyMatch(use -> use.calls(call -> call.name.matches("truncatedTo|withNano")));
-  }
-
-  /** A line that brings in a time with nanoseconds, as the clock of Linux has them. */
-  Optional<Site> nanoseconds() {
-    return Optional.ofNullable(nanoseconds)
-        .or(
-            () ->
-                code.uses()
-                    .filter(
-                        use ->
-                            use.calls(
-                                call ->
-                                    (call.owner + "." + call.name)
-                                        .matches("java/time/(Instant|LocalDateTime)\\.now")))
-                    .map(Use::site)
-                    .findFirst());
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Finds the slips that a compiler lets through, before any task starts. It refuses what is surely
- * wrong, and warns where a right program may look the same.
+ * Finds the slips that a compiler lets through, before any task starts. It refuses them, and a
+ * parameter lets the rare right program pass that looks the same.
  */
 package dev.troupe.mapreduce.pipeline.review;

@@ -39,17 +39,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A local run whose inputs and result are lists. Its input files have only the rows' numbers, since
  * a format would change some values on their way in.
  */
-@InternalApi
 public final class ListRun {
 
   private static final String PARAMETER = "job.stage.on-lists";
@@ -98,17 +95,13 @@ public final class ListRun {
 
   /** The rows of each result, in the order of its files. One without a name has the empty one. */
   public static Map<String, List<Object>> run(
-      ReviewedPlan reviewed,
-      List<List<?>> inputs,
-      Parameters parameters,
-      ClassLoader classes,
-      Consumer<String> warnings) {
+      ReviewedPlan reviewed, List<List<?>> inputs, Parameters parameters, ClassLoader classes) {
     ListRun run = new ListRun(reviewed, inputs, parameters);
     Chain chain = steps -> PipelineRun.run(reviewed, steps);
     ListRun outer = CURRENT.get();
     CURRENT.set(run);
     try (TemporaryFolder folder = TemporaryFolder.named("troupe-pipeline-");
-        JobLoader loader = JobLoader.of(classes).warningsTo(warnings)) {
+        JobLoader loader = JobLoader.of(classes)) {
       String output = folder.path().resolve("output").toString();
       LocalRunner.toEnd(chain, run.files(folder.path()), output, run.ofStages(), loader);
       return run.rows();

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.RereadInputs;
+import dev.troupe.mapreduce.migration.StageVersion;
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.Task;
@@ -19,14 +20,10 @@ import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
-import dev.troupe.mapreduce.task.InputCheck;
-import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.PipelineStage;
-import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,10 +33,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a plan as a chain, and adds up its stages' counters. */
-@InternalApi
 public final class PipelineRun {
   /** Fewer bytes are sorted by one task, which needs no sample. */
   private static final long SMALL_SORT_BYTES = 32 << 20;
@@ -47,16 +42,15 @@ public final class PipelineRun {
   /** Smaller outputs wait for the chain's end, as a deletion would only hold up the next stage. */
   private static final long LARGE_OUTPUT_BYTES = 64 << 20;
 
-  private static final int MOST_WARNINGS = 20;
-
   private final Plan plan;
   private final ChainRun chain;
-  private final boolean needsNewWorkers;
+  private final Map<String, String> ofAllStages;
   private final Map<Integer, Steps.Step> done = new TreeMap<>();
   private final SortedMap<String, Long> summary = new TreeMap<>();
 
-  private PipelineRun(Plan plan, ChainRun chain, boolean needsNewWorkers) {
-    this.needsNewWorkers = needsNewWorkers;
+  private PipelineRun(Plan plan, ChainRun chain, Map<String, String> ofAllStages) {
+    this.ofAllStages = new TreeMap<>(ofAllStages);
+    this.ofAllStages.putAll(StageVersion.mark(plan));
     this.plan = plan;
     this.chain = chain;
   }
@@ -71,31 +65,22 @@ public final class PipelineRun {
     List<JobSpec> writers =
         plan.results().stream().map(it -> StageJob.writer(it, chain.parameters())).toList();
     chain.willWrite(writers.get(0)); // several make a new folder, whatever their kinds
-    JobLoader classes = chain.backend().loader();
-    List<String> warnings = new ArrayList<>(reviewed.warnings());
-    warnings.forEach(classes::warnOnce); // they may explain a refusal of the input
     if (ListRun.of(chain.parameters()) == null) {
-      plan.sources().forEach(source -> warnings.addAll(check(source, reviewed, chain)));
-      classes
-          .missingLibrary(reviewed.pipeline(), chain.parameters().asMap())
-          .ifPresent(warnings::add);
-      warnings.forEach(classes::warnOnce);
+      plan.sources().forEach(source -> check(source, plan, chain));
+      // Each input has a mapper of its own, so no stage would see that two have one file.
+      if (reviewed.unitesInputs()
+          && chain.inputs().size() > 1
+          && chain.nextStepOfEarlierRun().isEmpty()) {
+        ListingRules.checkOnce(
+            chain.inputs(), chain.parameters().asMap(), chain.backend()::absoluteFiles);
+      }
+      chain.backend().loader().checkLibraries(reviewed.pipeline(), chain.parameters().asMap());
     }
     String path = chain.save(bytes);
     // All stages see the values that the first driver has captured, such as the time of day.
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    Plan first =
-        chain
-            .backend()
-            .writtenEarlier(path)
-            .map(it -> Plan.of(it, loader, same -> same))
-            .orElse(plan);
-    PipelineRun run = new PipelineRun(first, chain, reviewed.needsNewWorkers());
-    // Nobody may watch a run in the background begin, so its summary has them too.
-    warnings.stream()
-        .limit(MOST_WARNINGS)
-        .forEach(text -> run.summary.put(InputWarnings.OF_PIPELINE + text, 1L));
-    return run.run(path);
+    Plan first = chain.backend().writtenEarlier(path).map(it -> Plan.of(it, loader)).orElse(plan);
+    return new PipelineRun(first, chain, reviewed.ofAllStages()).run(path);
   }
 
   private Steps.Step run(String path) throws InterruptedException {
@@ -120,7 +105,7 @@ public final class PipelineRun {
     return chain.summarized(last, plan.name(), summary);
   }
 
-  /** Empty if the stage is to run whole, as it does on a cluster whose upgrade is not finished. */
+  /** Empty if the stage is to run whole. */
   private Optional<JoinHalves> withFirstHalfDone(Stage stage, String path)
       throws InterruptedException {
     JoinHalves join = JoinHalves.of(plan, stage).orElse(null);
@@ -137,12 +122,11 @@ public final class PipelineRun {
                 () ->
                     JoinFilterRules.pays(
                         join, feed -> bytesOf(feed, job(stage, path, false)), chain.parameters()));
-    Optional<Steps.Step> gathered =
-        pays
-            ? chain.runUnlessRefused(first, inputs(first.stage()), parameters(first))
-            : Optional.empty();
-    gathered.ifPresent(step -> done.put(join.gathered(), step));
-    return gathered.map(step -> join);
+    if (!pays) {
+      return Optional.empty();
+    }
+    done.put(join.gathered(), chain.runWith(first, inputs(first.stage()), parameters(first)));
+    return Optional.of(join);
   }
 
   private long bytesOf(Stage.Feed feed, StageJob job) {
@@ -161,15 +145,13 @@ public final class PipelineRun {
   }
 
   private StageJob job(Stage stage, String path, boolean single) {
-    return new StageJob(plan, stage, path, done, single, chain.backend().outputForName());
+    return new StageJob(plan, stage, path, done, single);
   }
 
   private Map<String, String> parameters(StageJob job) {
     Stage stage = job.stage();
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
-    if (needsNewWorkers) {
-      parameters.put(JobFormat.NEEDS_TABLES, "true");
-    }
+    parameters.putAll(ofAllStages);
     ListRun lists = ListRun.of(chain.parameters());
     if (lists != null && stage.end() instanceof Destination.Result) {
       lists.replaceMissingFormat(stage.number(), parameters);
@@ -199,26 +181,22 @@ public final class PipelineRun {
   private boolean lacksItsFile(Stage stage, Steps.Step step) {
     return stage.shuffle() == null
         && !step.counters().containsKey(StageJob.ROWS_IN)
-        && ((Destination.Result) stage.end()).foldersBy().isEmpty();
+        && !(stage.end() instanceof Destination.Result result && !result.foldersBy().isEmpty());
   }
 
-  private static List<String> check(Node.Source source, ReviewedPlan reviewed, ChainRun chain) {
-    Map<String, String> parameters = new TreeMap<>(chain.parameters().asMap());
-    if (reviewed.needsMicroseconds()) {
-      parameters.put(InputCheck.MICROSECONDS, "true");
-    }
+  private static void check(Node.Source source, Plan plan, ChainRun chain) {
+    Map<String, String> parameters = chain.parameters().asMap();
+    Optional<Class<?>> row =
+        source.kind() == InputKind.TABLE ? Optional.of(source.type().raw()) : Optional.empty();
+    List<Node.Source> alike =
+        plan.sources().stream().filter(other -> other.type().equals(source.type())).toList();
     try {
-      return chain
-          .backend()
-          .checkInput(
-              chain.inputs().get(source.position()),
-              source.kind() == InputKind.TABLE
-                  ? Optional.of(source.type().raw())
-                  : Optional.empty(),
-              parameters)
-          .stream()
-          .map(text -> source.site() + ": " + text)
-          .toList();
+      chain.backend().checkInput(chain.inputs().get(source.position()), row, parameters);
+      if (row.isPresent() && source.equals(alike.get(alike.size() - 1))) {
+        List<String> inputs =
+            alike.stream().map(one -> chain.inputs().get(one.position())).distinct().toList();
+        chain.backend().checkOptionals(inputs, row.get(), parameters);
+      }
     } catch (InvalidJobException e) {
       throw source.site().mistake(e.getMessage(), e);
     }
@@ -235,7 +213,9 @@ public final class PipelineRun {
   }
 
   private long bytesOf(int stage) {
-    return done.get(stage).counter(Counters.REDUCE_OUTPUT_BYTES);
+    boolean onlyMaps = stage > 0 && plan.stage(stage).shuffle() == null;
+    return done.get(stage)
+        .counter(onlyMaps ? Counters.MAP_OUTPUT_BYTES : Counters.REDUCE_OUTPUT_BYTES);
   }
 
   private boolean isSmallSort(Stage stage) {

@@ -1,155 +1,243 @@
 package dev.troupe.mapreduce.pipeline.run;
 
-import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.pipeline.GroupFn;
+import dev.troupe.mapreduce.pipeline.composed.Functions;
+import dev.troupe.mapreduce.pipeline.review.TaskState;
 import dev.troupe.mapreduce.pipeline.type.FunctionStream;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
-import dev.troupe.mapreduce.task.type.Codec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
+import java.util.Spliterators;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Fails a function whose result depends on the rows that its task has seen before, since each
- * runner deals the rows out in another way. Once a call has changed the function's captured values,
- * it tries sampled rows on copies of the function: a cache or a reused buffer gives one result in
- * all.
+ * runner deals the rows out in another way. Once the function's captured values have changed, it
+ * tries sampled rows on copies of the function: a cache or a reused buffer gives one result in all.
+ * What cannot be copied, such as a static field, is <em>watched</em>: the function itself gets
+ * sampled rows again.
  */
 final class PurityCheck {
-
-  /** Set to true by a user whose result does not depend on what each task remembers. */
-  private static final String WAIVER = "job.task-state";
 
   private static final int FIRST_CALLS = 32;
   private static final int SMALL_BYTES = 16 << 10;
 
-  /** Copies of a larger function might not fit the task's heap. */
-  private static final int MOST_BYTES = 1 << 20;
+  /** Of a group, so many first rows are a sample. */
+  private static final int GROUP_ROWS = 8;
+
+  private static final int MAX_RESULTS = 1_000;
 
   /** A difference that comes from chance or the clock does not repeat so often. */
   private static final int REPEATS = 20;
 
   private final UserFunction function;
+  private final boolean watched;
   private final ClassLoader loader;
+  private boolean hasCopies = true;
   private byte[] initial;
-  private boolean changes;
-  private boolean drawsRandomly;
+  private Object[] firstArguments;
+  private Object firstResult;
   private long calls;
   private long nextSample;
 
-  private PurityCheck(UserFunction function, ClassLoader loader) {
+  private PurityCheck(UserFunction function, boolean watched, ClassLoader loader) {
     this.function = function;
+    this.watched = watched;
     this.loader = loader;
   }
 
-  static boolean isWaived(Parameters parameters) {
-    return parameters.choice(WAIVER, "false", "true").equals("true");
-  }
-
   /** The function with a check around it, if it has values that it could change. */
-  static UserFunction around(UserFunction function, ClassLoader loader) {
+  static UserFunction around(UserFunction function, boolean watched, ClassLoader loader) {
     Object code = function.code();
-    if (Stream.of(Predicate.class, Function.class, BiFunction.class)
+    if (Stream.of(Predicate.class, Function.class, BiFunction.class, GroupFn.class)
                 .filter(type -> type.isInstance(code))
                 .count()
             != 1
-        || !function.mayHoldState()) {
+        || code.getClass().getPackageName().equals(Functions.class.getPackageName())
+        || !(watched || function.mayHoldState())) {
       return function;
     }
-    PurityCheck check = new PurityCheck(function, loader);
-    Object checked;
-    if (code instanceof Predicate) {
+    return new UserFunction(
+        new PurityCheck(function, watched, loader).checked(),
+        function.result(),
+        function.component(),
+        function.site());
+  }
+
+  private Object checked() {
+    if (function.code() instanceof Predicate) {
       Predicate<Object> own = function.as();
-      checked =
-          (Predicate<Object>) row -> check.isDue() ? (Boolean) check.sample(row) : own.test(row);
-    } else if (code instanceof Function) {
+      return (Predicate<Object>) row -> isDue() ? sample(() -> own.test(row), row) : own.test(row);
+    } else if (function.code() instanceof Function) {
       Function<Object, Object> own = function.as();
-      checked =
-          (Function<Object, Object>) row -> check.isDue() ? check.sample(row) : own.apply(row);
-    } else {
-      BiFunction<Object, Object, Object> own = function.as();
-      checked =
-          (BiFunction<Object, Object, Object>)
-              (a, b) -> check.isDue() ? check.sample(a, b) : own.apply(a, b);
+      return (Function<Object, Object>)
+          row -> isDue() ? sample(() -> own.apply(row), row) : own.apply(row);
+    } else if (function.code() instanceof GroupFn) {
+      return (GroupFn<Object, Object, Object>) this::applyToGroup;
     }
-    return new UserFunction(checked, function.result(), function.component(), function.site());
+    BiFunction<Object, Object, Object> own = function.as();
+    return (BiFunction<Object, Object, Object>)
+        (a, b) -> isDue() ? sample(() -> own.apply(a, b), a, b) : own.apply(a, b);
+  }
+
+  private void applyToGroup(Object key, Iterable<Object> rows, Consumer<Object> out) {
+    GroupFn<Object, Object, Object> own = function.as();
+    if (!isDue()) {
+      own.apply(key, rows, out);
+      return;
+    }
+    Iterator<Object> rest = rows.iterator();
+    List<Object> first = new ArrayList<>();
+    while (first.size() < GROUP_ROWS && rest.hasNext()) {
+      first.add(rest.next());
+    }
+    Iterator<Object> all =
+        Stream.concat(
+                first.stream(),
+                StreamSupport.stream(Spliterators.spliteratorUnknownSize(rest, 0), false))
+            .iterator();
+    AtomicBoolean taken = new AtomicBoolean();
+    var unused =
+        sample(
+            () -> {
+              // A second pass fails as it does without the check.
+              own.apply(key, () -> taken.getAndSet(true) ? rows.iterator() : all, out);
+              return first;
+            },
+            key,
+            first);
   }
 
   private boolean isDue() {
     return ++calls >= nextSample;
   }
 
-  private Object sample(Object... arguments) {
-    byte[] before = state();
-    if (before == null || drawsRandomly) {
-      nextSample = Long.MAX_VALUE;
-      return call(function.code(), arguments);
+  private <T> T sample(Supplier<T> call, Object... arguments) {
+    byte[] before = hasCopies ? state() : null;
+    hasCopies = before != null;
+    int bytes = hasCopies ? before.length : 0;
+    nextSample = calls < FIRST_CALLS && bytes <= SMALL_BYTES ? 0 : 2 * calls + bytes / FIRST_CALLS;
+    if (watched && differsWhenRepeated(arguments)) {
+      throw TaskState.remembers(function.site(), "a static field or another value that it changes");
     }
+    T result = call.get();
     initial = initial == null ? before : initial;
-    nextSample =
-        calls < FIRST_CALLS && before.length <= SMALL_BYTES ? 0 : 4 * calls + before.length;
-    Object result = call(function.code(), arguments);
-    changes = changes || !Arrays.equals(before, state());
-    if (changes && dependsOnState(before, arguments)) {
-      throw function
-          .site()
-          .mistake(
-              ("the function remembers earlier rows in a value that it changes, but each task has its own copy, so the result would depend on"
-                      + " the number of tasks; use an aggregate, distinct or inOrder, or allow it with -D %s=true")
-                  .formatted(WAIVER));
+    byte[] after = hasCopies ? state() : null;
+    if (after != null
+        && !Arrays.equals(initial, after)
+        && (dependsOn(before, arguments) || dependsOn(after, arguments))) {
+      throw TaskState.remembers(function.site(), "a value that it changes");
     }
     return result;
   }
 
-  private boolean dependsOnState(byte[] state, Object[] arguments) {
-    List<Object> results = resultsOfCopies(state, arguments);
-    return results.stream().distinct().count() > 1
-        && IntStream.range(0, REPEATS)
-            .allMatch(again -> results.equals(resultsOfCopies(state, arguments)));
+  /** Whether this row, or the task's first one, gets two results from the function itself. */
+  private boolean differsWhenRepeated(Object[] arguments) {
+    try {
+      Object result = bytesOf(call(function.code(), arguments));
+      if (firstArguments == null) {
+        firstArguments = copies(arguments);
+        firstResult = result;
+      }
+      return !result.equals(bytesOf(call(function.code(), arguments)))
+          || !firstResult.equals(bytesOf(call(function.code(), firstArguments)));
+    } catch (RuntimeException provesNothing) {
+      return false;
+    }
   }
 
-  /** Two results of a new copy, and one of a copy in this state; none if one of the calls fails. */
-  private List<Object> resultsOfCopies(byte[] state, Object[] arguments) {
+  /** Whether copies in this state always give one result, and new copies never give that. */
+  private boolean dependsOn(byte[] state, Object[] arguments) {
     try {
-      Object fresh = FunctionStream.read(initial, loader, same -> same);
-      return Stream.of(fresh, fresh, FunctionStream.read(state, loader, same -> same))
-          .map(code -> call(code, Stream.of(arguments).map(PurityCheck::copy).toArray()))
-          .toList();
+      Object result = resultOfCopy(state, arguments);
+      for (int i = 0; i < REPEATS; i++) {
+        if (result.equals(resultOfCopy(initial, arguments))
+            || !result.equals(resultOfCopy(state, arguments))) {
+          return false;
+        }
+      }
+      return true;
     } catch (IOException | ClassNotFoundException | RuntimeException provesNothing) {
-      return List.of();
+      return false;
     }
+  }
+
+  /** All copies draw the same random numbers. */
+  private Object resultOfCopy(byte[] state, Object[] arguments)
+      throws IOException, ClassNotFoundException {
+    return call(FunctionStream.read(state, loader, same -> same, drawn -> 0), arguments);
+  }
+
+  private static Object[] copies(Object[] arguments) {
+    return Stream.of(arguments).map(PurityCheck::copy).toArray();
   }
 
   /** A function may change its argument, as a custom aggregate does with its state. */
   private static Object copy(Object argument) {
     if (argument instanceof Optional<?> optional) {
       return optional.map(PurityCheck::copy);
+    } else if (argument instanceof List<?> list) {
+      return list.stream().map(PurityCheck::copy).toList();
     }
-    Codec<Object> codec = RowType.of(argument.getClass()).codec();
-    ByteSink bytes = new ByteSink(MOST_BYTES);
-    codec.write(argument, bytes);
-    return codec.read(new ByteSource(bytes.toBytes()));
+    return RowType.of(argument.getClass()).codec().read(new ByteSource(encoded(argument)));
   }
 
+  /** A result in a form that stays as it is, though the function may use its objects again. */
+  private static Object bytesOf(Object result) {
+    if (result instanceof Optional<?> optional) {
+      return optional.map(PurityCheck::bytesOf);
+    }
+    return result instanceof Collection<?> all
+        ? all.stream().map(PurityCheck::bytesOf).toList()
+        : ByteBuffer.wrap(encoded(result));
+  }
+
+  private static byte[] encoded(Object value) {
+    ByteSink bytes = new ByteSink(UserFunction.MAX_COPIED_BYTES);
+    RowType.of(value.getClass()).codec().write(value, bytes);
+    return bytes.toBytes();
+  }
+
+  /** Calls the code with copies of the arguments. */
   @SuppressWarnings("unchecked") // The API's signatures check it.
-  private static Object call(Object code, Object[] arguments) {
+  private static Object call(Object code, Object[] originals) {
+    Object[] arguments = copies(originals);
     if (code instanceof Predicate) {
       return ((Predicate<Object>) code).test(arguments[0]);
+    } else if (code instanceof GroupFn) {
+      List<Object> results = new ArrayList<>();
+      ((GroupFn<Object, Object, Object>) code)
+          .apply(arguments[0], (List<Object>) arguments[1], row -> keep(row, results));
+      return results;
     }
     return code instanceof Function
         ? ((Function<Object, Object>) code).apply(arguments[0])
         : ((BiFunction<Object, Object, Object>) code).apply(arguments[0], arguments[1]);
+  }
+
+  private static void keep(Object row, List<Object> results) {
+    if (results.size() == MAX_RESULTS) {
+      throw new IllegalStateException("the function makes too many rows to compare");
+    }
+    results.add(copy(row));
   }
 
   /** The serialized function; null if it is too large, or holds what cannot be serialized. */
@@ -164,15 +252,14 @@ final class PurityCheck {
 
           @Override
           public void write(byte[] more, int offset, int count) throws IOException {
-            if (count > MOST_BYTES - bytes.size()) {
+            if (count > UserFunction.MAX_COPIED_BYTES - bytes.size()) {
               throw new IOException("the function is too large to copy");
             }
             bytes.write(more, offset, count);
           }
         };
     try {
-      FunctionStream.write(
-          function.code(), limited, seen -> drawsRandomly |= seen instanceof Random);
+      FunctionStream.write(function.code(), limited, seen -> {});
       return bytes.toByteArray();
     } catch (IOException | RuntimeException | StackOverflowError hasNoCopy) {
       return null;

@@ -18,10 +18,8 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Gives the engine the types, the mapper and the reducer of a job that is a pipeline's stage. */
-@InternalApi
 public final class StageClasses {
   /** A file between stages ends with a pair without a key, which has the number of its rows. */
   static final Type STORED_KEY = RowType.of(ShuffleKey.class).optional().reflected();
@@ -55,7 +53,7 @@ public final class StageClasses {
       Parameters parameters = new Parameters(job.parameters());
       byte[] plan = Files.readAllBytes(SideFiles.find(parameters, StageJob.PLAN_FILE));
       ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      return Optional.of(Plan.of(plan, loader, same -> same).stage(parameters).end().site());
+      return Optional.of(Plan.of(plan, loader).stage(parameters).end().site());
     } catch (IOException | RuntimeException mustNotHideTheFault) {
       return Optional.empty();
     }

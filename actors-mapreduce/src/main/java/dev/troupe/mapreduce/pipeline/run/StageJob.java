@@ -25,6 +25,7 @@ import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.pipeline.review.TaskState;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.SplitPlan;
@@ -41,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Describes a stage as an ordinary job.
@@ -49,16 +49,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param path of the serialized plan
  * @param done the earlier stages, by their numbers
  * @param single whether it gets one reduce task, though its plan asks for ranges or for none
- * @param output the pipeline's, if the name of its last stage is to have it
  */
-@InternalApi
 public record StageJob(
-    Plan plan,
-    Stage stage,
-    String path,
-    Map<Integer, Steps.Step> done,
-    boolean single,
-    Optional<String> output)
+    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single)
     implements Job {
 
   /** The counter of the rows that a stage has read. */
@@ -76,8 +69,8 @@ public record StageJob(
   /** Set if a sample of the keys divides the rows among several reduce tasks. */
   static final String RANGES = "job.stage.ranges";
 
-  private static final String REDUCERS = "job.reducers";
-  private static final int USUAL_REDUCERS = 4;
+  static final String REDUCERS = "job.reducers";
+  static final int USUAL_REDUCERS = 4;
   private static final int MOST_REDUCERS = 10_000;
   private static final int BUCKETS_PER_REDUCER = 64;
   private static final int MOST_BUCKETS = 16_384;
@@ -106,7 +99,7 @@ public record StageJob(
             "several outputs are written in one step, which only a new folder allows, so they take no --mode and no Delta Lake; bring one into a table afterwards, as with mr convert --mode append OUTPUT/%s TABLE"
                 .formatted(result.name()));
       }
-      var unused = PurityCheck.isWaived(parameters);
+      var unused = TaskState.isWaived(parameters);
       JoinFilterRules.mode(parameters);
       return TableWrite.withColumns(
           spec,
@@ -161,19 +154,8 @@ public record StageJob(
   public void define(JobBuilder job) {
     int count = plan.stages().size();
     job.name(
-            "%s, stage %s of %s: %s%s"
-                .formatted(
-                    plan.name(),
-                    stage.number(),
-                    count,
-                    stage.describe(),
-                    output
-                        .filter(
-                            it ->
-                                stage.number() == count
-                                    && stage.end() instanceof Destination.Result)
-                        .map(it -> ", to " + it)
-                        .orElse("")))
+            "%s, stage %s of %s: %s"
+                .formatted(plan.name(), stage.number(), count, stage.describe()))
         .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {

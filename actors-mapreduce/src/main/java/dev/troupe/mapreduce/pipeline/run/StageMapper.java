@@ -3,9 +3,12 @@ package dev.troupe.mapreduce.pipeline.run;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.task.AttemptScoped;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.WholeTaskMapper;
 import dev.troupe.mapreduce.task.batch.KeySieve;
 import java.nio.ByteBuffer;
@@ -15,10 +18,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs one feed of a stage; {@link StageClasses} gives it its types. */
-final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V2> {
+final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V2>, AttemptScoped {
   private final ClassLoader loader;
+
+  /** The submitter's sample of keys is no task. */
+  private TaskId id = TaskId.map(-1);
+
   private StageTask task;
   private boolean readsSource;
+  private boolean onlyMaps;
   private boolean writesResult;
 
   /** Null if the input has the shuffle's pairs already. */
@@ -38,12 +46,18 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   }
 
   @Override
+  public void open(AttemptScoped.Scope scope) {
+    id = scope.id().task();
+  }
+
+  @Override
   @SuppressWarnings("unchecked") // The job's types follow the plan.
   public void begin(Context<K2, V2> context) {
     task = new StageTask((Context<Object, Object>) context, null);
-    Stage stage = task.stage(loader);
+    Stage stage = task.stage(loader, id);
     Stage.Feed feed = stage.feeds().get((int) task.parameters().get(StageJob.FEED, 0));
-    writesResult = stage.shuffle() == null;
+    onlyMaps = stage.shuffle() == null;
+    writesResult = stage.end() instanceof Destination.Result;
     readsSource = feed.origin() instanceof Node.Source;
     if (feed.flow() == null) {
       relay = stage.shuffle().relay(task);
@@ -86,6 +100,12 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     long passedOn = flow == null ? 0 : flow.finish();
     task.finish();
     context.count(StageJob.ROWS_IN, rows + sieve.map(KeySieve::dropped).orElse(0L));
-    context.count(StageJob.ROWS_OUT, writesResult ? passedOn : 0);
+    context.count(StageJob.ROWS_OUT, onlyMaps ? passedOn : 0);
+    if (onlyMaps && !writesResult) {
+      task.endFile(passedOn);
+    }
   }
+
+  @Override
+  public void close() {}
 }

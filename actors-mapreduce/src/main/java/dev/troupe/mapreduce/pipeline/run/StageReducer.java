@@ -9,14 +9,14 @@ import dev.troupe.mapreduce.pipeline.plan.Flow;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.AttemptScoped;
-import java.nio.ByteBuffer;
+import dev.troupe.mapreduce.task.TaskId;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** Runs the reduce side of a stage's shuffle, and the steps behind it. */
 final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>, AttemptScoped {
   private final ClassLoader loader;
   private Path scratch;
+  private TaskId id;
   private StageTask task;
   private Flow.Running flow;
   private Shuffle.Receiver receiver;
@@ -30,13 +30,14 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
   @Override
   public void open(AttemptScoped.Scope scope) {
     scratch = scope.folder();
+    id = scope.id().task();
   }
 
   @Override
   @SuppressWarnings("unchecked") // The job's types follow the plan.
   public void begin(Context<K3, V3> context) {
     task = new StageTask((Context<Object, Object>) context, scratch);
-    Stage stage = task.stage(loader);
+    Stage stage = task.stage(loader, id);
     writesResult = stage.end() instanceof Destination.Result;
     if (stage.shuffle() == null) { // it only writes the file of an empty result
       return;
@@ -69,7 +70,7 @@ final class StageReducer<K3, V3> implements Reducer<ShuffleKey, byte[], K3, V3>,
     task.finish();
     context.count(StageJob.ROWS_OUT, rows);
     if (!writesResult) {
-      task.context().emit(Optional.empty(), ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
+      task.endFile(rows);
     }
   }
 

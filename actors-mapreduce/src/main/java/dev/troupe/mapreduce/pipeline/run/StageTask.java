@@ -8,29 +8,45 @@ import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
+import dev.troupe.mapreduce.pipeline.review.TaskState;
+import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.PipelineStage;
+import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.type.Codecs;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A map or reduce task, as the operators see it.
  *
  * @param scratch null in a map task
+ * @param emitsToFile false if its pairs go to a shuffle
  * @param lists null unless the run is on lists
  */
-record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsValue, ListRun lists)
+record StageTask(
+    Context<Object, Object> context,
+    Path scratch,
+    boolean emitsToFile,
+    boolean rowIsValue,
+    ListRun lists)
     implements Task {
 
   StageTask(Context<Object, Object> context, Path scratch) {
     this(
         context,
         scratch,
+        scratch != null || context.parameters().asMap().containsKey(SplitPlan.FIXED),
         StageClasses.writesRowAsValue(context.parameters()),
         ListRun.of(context.parameters()));
     if (lists != null) {
@@ -45,28 +61,49 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
     }
   }
 
+  /** Ends a file for later stages with the number of its rows. */
+  void endFile(long rows) {
+    context.emit(Optional.empty(), ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
+  }
+
   /** Reads the task's stage. Each task gets functions of its own, as they may hold state. */
-  Stage stage(ClassLoader loader) {
-    // A hash gives each reduce task the same rows in every runner, but splits and ranges do not.
+  Stage stage(ClassLoader loader, TaskId id) {
+    // An only reduce task sees all rows in their order.
     boolean checks =
-        (scratch == null || parameters().asMap().containsKey(StageJob.RANGES))
-            && !PurityCheck.isWaived(parameters());
+        (scratch == null || parameters().get(StageJob.REDUCERS, StageJob.USUAL_REDUCERS) > 1)
+            && !TaskState.isWaived(parameters());
     try {
-      Plan plan =
-          Plan.of(
-              Files.readAllBytes(context.sideFile(StageJob.PLAN_FILE)),
-              loader,
-              function -> checks ? PurityCheck.around(function, loader) : function);
+      byte[] bytes = Files.readAllBytes(SideFiles.find(parameters(), StageJob.PLAN_FILE));
+      Function<List<Site>, Plan> reader =
+          watched ->
+              Plan.of(
+                  bytes,
+                  loader,
+                  own ->
+                      checks ? PurityCheck.around(own, watched.contains(own.site()), loader) : own,
+                  numberInRun(id));
+      Plan plan = reader.apply(List.of());
+      if (checks && !plan.watched().isEmpty()) {
+        List<Site> watched = plan.watched();
+        plan = null; // the heap may not hold its values twice
+        plan = reader.apply(watched);
+      }
       return JoinHalves.ofJob(plan, parameters());
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
   }
 
-  /** A reduce task's pairs go to a file. */
+  /** No other task of the run has this number, and each attempt of this one has it. */
+  private long numberInRun(TaskId id) {
+    long job =
+        2 * parameters().get(PipelineStage.NUMBER, 0) + (JoinHalves.isFirst(parameters()) ? 1 : 0);
+    return ((2 * job + (scratch == null ? 0 : 1)) << Integer.SIZE) + id.number();
+  }
+
   @Override
   public void emit(ShuffleKey key, byte[] value) {
-    context.emit(scratch == null ? key : Optional.of(key), value);
+    context.emit(emitsToFile ? Optional.of(key) : key, value);
   }
 
   @Override
@@ -79,7 +116,7 @@ record StageTask(Context<Object, Object> context, Path scratch, boolean rowIsVal
 
   @Override
   public void broadcast(int stage, Consumer<byte[]> blocks) {
-    Path file = context.sideFile(StageJob.broadcastFile(stage));
+    Path file = SideFiles.find(context.parameters(), StageJob.broadcastFile(stage));
     try (RecordReader<Object, Object> pairs =
         Readers.pairs(
             file, Codecs.of(StageClasses.STORED_KEY), Codecs.of(byte[].class), parameters())) {

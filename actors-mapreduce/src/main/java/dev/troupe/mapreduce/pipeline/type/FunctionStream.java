@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 import org.objenesis.ObjenesisStd;
 
 /**
@@ -24,7 +24,6 @@ import org.objenesis.ObjenesisStd;
  * Serializable}. The fields follow all else, because one may hold a lambda that uses the pipeline
  * again, and Java cannot read such a cycle.
  */
-@InternalApi
 public final class FunctionStream extends ObjectOutputStream {
 
   /** Is read as a pipeline whose fields are not set yet. */
@@ -83,8 +82,16 @@ public final class FunctionStream extends ObjectOutputStream {
     return leftOut;
   }
 
-  /** Reads the bytes of {@link #write}, and passes each function in them through the wrapper. */
-  public static Object read(byte[] bytes, ClassLoader loader, UnaryOperator<UserFunction> wrapper)
+  /**
+   * Reads the bytes of {@link #write}, and passes each function in them through the wrapper.
+   *
+   * @param seeds gives a random generator its new seed, for the number that it would draw next
+   */
+  public static Object read(
+      byte[] bytes,
+      ClassLoader loader,
+      UnaryOperator<UserFunction> wrapper,
+      LongUnaryOperator seeds)
       throws IOException, ClassNotFoundException {
     ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
     try (ObjectInputStream in =
@@ -95,7 +102,9 @@ public final class FunctionStream extends ObjectOutputStream {
 
           @Override
           protected Object resolveObject(Object object) {
-            return object instanceof UserFunction function ? wrapper.apply(function) : object;
+            return object instanceof UserFunction function
+                ? wrapper.apply(function)
+                : Generators.reseeded(object, seeds);
           }
 
           @Override
@@ -144,7 +153,7 @@ public final class FunctionStream extends ObjectOutputStream {
         || object instanceof Serializable
         || object instanceof Record // reflection cannot set the fields of these two
         || object.getClass().isHidden()) {
-      return object;
+      return Generators.written(object);
     }
     pipelines.add(object);
     return new Blank(object.getClass());

@@ -21,13 +21,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The type of a row, a key or a value, in a form that can be serialized. A generic type lacks its
  * arguments if Java has erased them; that is a mistake only where its values become bytes.
  */
-@InternalApi
 public record RowType(Class<?> raw, List<RowType> arguments) implements Serializable {
 
   /** Boxes a primitive type, and makes {@code Object} of a variable. */

@@ -5,10 +5,8 @@ import java.io.Serializable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A line in the user's source. */
-@InternalApi
 public record Site(String file, int line) implements Serializable {
   private static final String OURS = "dev.troupe.mapreduce.pipeline.";
 

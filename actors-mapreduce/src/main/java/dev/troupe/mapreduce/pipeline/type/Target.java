@@ -1,10 +1,8 @@
 package dev.troupe.mapreduce.pipeline.type;
 
 import java.lang.invoke.SerializedLambda;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The method that a lambda or a method reference calls, in the terms of a class file. */
-@InternalApi
 public record Target(String owner, String name, String descriptor) {
 
   /** The lambda's body, or the method that it refers to. */

@@ -16,16 +16,17 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A lambda, a method reference or another function of the user, with what can be learned of it.
  *
  * @param component the record's component whose accessor it refers to; else null
  */
-@InternalApi
 public record UserFunction(Object code, RowType result, String component, Site site)
     implements Serializable {
+
+  /** Copies of a function that is larger might not fit a task's heap. */
+  public static final int MAX_COPIED_BYTES = 1 << 20;
 
   /** For a value that cannot be serialized. */
   public static final String ADVICE =

@@ -2,14 +2,12 @@ package dev.troupe.mapreduce.task.batch;
 
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.util.function.LongFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One column's values in a batch of rows. Each row has a code, which is the index of its value
  * among the entries: those of a dictionary, or the batch's own. A stored number becomes an object
  * only when it is asked for.
  */
-@InternalApi
 public final class ColumnVector {
   /** The code of a missing value. */
   public static final int MISSING = -1;

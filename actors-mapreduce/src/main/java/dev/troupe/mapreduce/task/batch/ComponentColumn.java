@@ -7,10 +7,8 @@ import java.math.BigDecimal;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The values of one component for a batch's records, as {@link RecordCode#makeAll} takes them. */
-@InternalApi
 public final class ComponentColumn {
   /** More than the encoding of a number or a time takes, or that of a string beside its text. */
   private static final int SCALAR_BYTES = 32;

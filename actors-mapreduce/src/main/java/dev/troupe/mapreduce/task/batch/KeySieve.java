@@ -2,13 +2,11 @@ package dev.troupe.mapreduce.task.batch;
 
 import java.util.List;
 import java.util.function.LongPredicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Drops the rows of a batch that their mapper would drop for their key, before they become records.
  * It leaves a batch alone unless all its values fit, so a bad row is reported with any key.
  */
-@InternalApi
 public final class KeySieve {
 
   private final int component;

@@ -5,14 +5,12 @@ import dev.troupe.mapreduce.task.generated.RecordCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Chooses the rows of a batch that a declared filter and a sieve leave, and makes all their records
  * at once. The choice follows from the file and the job alone, so all attempts of a task number
  * their records alike.
  */
-@InternalApi
 public final class RecordBatch {
   private static final int[] ALL = IntStream.range(0, RowBatch.MOST_ROWS).toArray();
 

@@ -1,9 +1,6 @@
 package dev.troupe.mapreduce.task.batch;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The rows that were decoded together with a file's current row. One object serves all batches. */
-@InternalApi
 public interface RowBatch {
   int MOST_ROWS = 512;
 

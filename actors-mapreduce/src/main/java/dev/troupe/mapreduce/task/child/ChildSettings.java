@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.task.EngineSettings;
 import java.time.Duration;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.mapreduce.task}, read once and checked; {@code reference.conf} says what each key
@@ -32,7 +31,6 @@ public record ChildSettings(
   }
 
   /** How long a JVM without a job waits for one; zero if each job has its own. */
-  @InternalApi
   public static Duration keepWarm(Config config) {
     Duration value = config.getDuration(PATH + "keep-warm");
     checked(config, "keep-warm", value.toMillis(), 0, Duration.ofDays(1).toMillis());

@@ -8,13 +8,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a node waits for one child JVM: a Unix domain socket in a folder that only the node's user
  * may enter. Both are deleted when the child has connected.
  */
-@InternalApi
 public final class ChildSocket {
 
   private final Path path;

@@ -12,10 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The jars and folders in which a child JVM finds what the application's class loader finds. */
-@InternalApi
 public final class ClassPath {
   private ClassPath() {}
 

@@ -8,10 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Folders in which a task may have left anything. */
-@InternalApi
 public final class Folders {
 
   private Folders() {}

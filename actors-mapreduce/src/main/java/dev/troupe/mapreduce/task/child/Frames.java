@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Messages over a socket: a mark, the length, and the bytes of a record. */
-@InternalApi
 public final class Frames {
 
   /** So that anything else that gets into it is known for what it is. */

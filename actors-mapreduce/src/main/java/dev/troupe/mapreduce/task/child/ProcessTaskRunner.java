@@ -13,7 +13,6 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.limits.Containers;
-import dev.troupe.mapreduce.task.limits.LimitSettings;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.mapreduce.task.sandbox.UntrustedFiles;
 import dev.troupe.net.Daemons;
@@ -38,7 +37,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +50,6 @@ import org.slf4j.LoggerFactory;
 public final class ProcessTaskRunner implements TaskRunner {
 
   /** Where what an attempt prints is kept. */
-  @InternalApi
   @FunctionalInterface
   public interface Logs {
     /** Opens the log of the attempt that has this folder. */
@@ -77,42 +74,13 @@ public final class ProcessTaskRunner implements TaskRunner {
   /** Null while there is neither an attempt nor a child. Belongs to the thread of the watch. */
   private ScheduledFuture<?> checks;
 
-  /** Keeps small files of its own in this folder, which it makes if need be. */
-  public ProcessTaskRunner(Path folder, ChildSettings settings) throws IOException {
-    this(folder, settings, List.of());
-  }
-
   /**
-   * The same.
+   * Makes a runner that keeps small files of its own in this folder.
    *
    * @param classPath jars and folders with the classes of jobs that bring no jar
-   */
-  public ProcessTaskRunner(Path folder, ChildSettings settings, List<Path> classPath)
-      throws IOException {
-    this(folder, settings, classPath, Duration.ZERO, ProcessTaskRunner::logInFolder);
-  }
-
-  /**
-   * The same.
-   *
    * @param keepWarm how long JVMs wait for the next job; zero if each job has its own
+   * @param sandboxes without them it fails the tasks of users' jobs
    */
-  @InternalApi
-  public ProcessTaskRunner(
-      Path folder, ChildSettings settings, List<Path> classPath, Duration keepWarm, Logs logs)
-      throws IOException {
-    this(
-        folder,
-        settings,
-        classPath,
-        keepWarm,
-        logs,
-        Optional.empty(),
-        new Containers(LimitSettings.WITHOUT_NODE, folder));
-  }
-
-  /** Without sandboxes it fails the tasks of users' jobs. */
-  @InternalApi
   public ProcessTaskRunner(
       Path folder,
       ChildSettings settings,
@@ -139,12 +107,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     containers.onShortage(children::endIdle);
   }
 
-  private static OutputStream logInFolder(AttemptId attempt, Path folder) throws IOException {
-    return Files.newOutputStream(folder.resolve("log"));
-  }
-
   /** Deletes what the children of a killed node have left in this folder, which no runner uses. */
-  @InternalApi
   public static void cleanUp(Path folder) {
     try {
       for (Path file : Files.isDirectory(folder) ? Folders.list(folder) : List.<Path>of()) {
@@ -312,13 +275,11 @@ public final class ProcessTaskRunner implements TaskRunner {
   }
 
   @Override
-  @InternalApi
   public JobProcesses processes() {
     return children;
   }
 
   @Override
-  @InternalApi
   public boolean isCold() {
     return cold;
   }

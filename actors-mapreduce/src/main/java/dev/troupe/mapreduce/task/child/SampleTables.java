@@ -63,7 +63,8 @@ final class SampleTables {
   }
 
   private static void run(Job job, Path output, Path... inputs) throws IOException, TaskFailure {
-    Map<String, String> parameters = Map.of(OutputKinds.KIND, "parquet", "job.reducers", "2");
+    Map<String, String> parameters =
+        Map.of(OutputKinds.KIND, "parquet", "job.reducers", "2", "input.repeat-files", "true");
     List<String> paths = Stream.of(inputs).map(Path::toString).toList();
     LocalRunner.toEnd(
         JobBuilder.describe(job, paths, output.toString(), parameters, Optional.empty()),

@@ -13,10 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Loads the classes of a task: in a JVM that waits for a job, and for the class archive. */
-@InternalApi
 public final class WarmUp {
 
   private WarmUp() {}

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Asks a file system many things, a few at once. Local runs have no ActorSystem for a stream. */
-@InternalApi
 public final class Batches {
 
   private static final int AT_ONCE = 16;

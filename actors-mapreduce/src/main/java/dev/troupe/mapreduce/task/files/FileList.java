@@ -10,12 +10,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Names the small files that share map tasks. The list is a file in the job's folder, so that no
  * message or event grows with their number. Such a task's split is a range of the list. If its
- * files have ids, those follow the range, where workers of release 0.3 do not look.
+ * files have ids, those follow the range.
  *
  * <p>The worker fetches the task's files into one local bundle. There each file's entry is followed
  * by its content in blocks, and by a block of no bytes.
@@ -29,12 +28,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param path where the list must be written
  * @param bytes none if no task is shared
  */
-@InternalApi
 public record FileList(List<Split> splits, String path, byte[] bytes) {
 
-  /**
-   * No file has such a path, so a worker that knows no lists fails instead of reading it as text.
-   */
+  /** No file has such a path. */
   private static final String PREFIX = "list:";
 
   /** Ends the name of a list that has ids. */

@@ -3,14 +3,11 @@ package dev.troupe.mapreduce.task.files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The names in a file system, for a {@link FileWalk}. */
-@InternalApi
 public interface FileTree {
 
   /** What an entry is. */
-  @InternalApi
   enum Kind {
     FOLDER,
     PLAIN,
@@ -24,7 +21,6 @@ public interface FileTree {
    * @param fileId tells it from later files of the same path; 0 if the file system has none
    * @param modifiedMillis likewise 0 if it is not known
    */
-  @InternalApi
   record Entry(
       String path, Kind kind, long length, long chunkBytes, long fileId, long modifiedMillis) {
     public Entry(String path, Kind kind, long length, long chunkBytes, long fileId) {

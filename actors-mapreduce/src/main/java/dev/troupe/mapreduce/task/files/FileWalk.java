@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,17 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds what a path or pattern stands for. It goes down level by level, asks for a few folders at
  * once, and lists none twice. One walk serves one path or pattern.
  */
-@InternalApi
 public final class FileWalk {
-
-  /** Ends the name of a file that {@code hadoop fs -put} has not finished. */
-  private static final String UNFINISHED = "._COPYING_";
 
   /** Any number of folders, also none. As the last part it is a {@code *}, as in zsh. */
   private static final String ANY_FOLDERS = "**";
@@ -34,7 +30,8 @@ public final class FileWalk {
   private final FileTree tree;
   private final boolean forJob;
   private final Map<String, CompletionStage<List<Entry>>> listed = new ConcurrentHashMap<>();
-  private final Set<String> hidden = ConcurrentHashMap.newKeySet();
+  private final Map<String, Entry> hidden = new ConcurrentHashMap<>();
+  private final Set<Doubt> doubts = ConcurrentHashMap.newKeySet();
 
   private FileWalk(FileTree tree, boolean forJob) {
     this.tree = tree;
@@ -74,8 +71,24 @@ public final class FileWalk {
               return tables
                   .around(all, listed)
                   .thenApply(found -> found.stream().map(one -> seenFrom(named, one)).toList())
-                  .thenApply(found -> new InputListing(files, hidden.size(), empty, found));
+                  .thenApply(
+                      found ->
+                          new InputListing(files, hidden.size(), empty, found, 0, doubts(all)));
             });
+  }
+
+  /** One doubt of each kind about an input that has these files and folders. */
+  private List<Doubt> doubts(List<Entry> all) {
+    if (all.stream().allMatch(Entry::isFolder)) {
+      hidden.values().stream()
+          .filter(ListingRules::mayHaveData)
+          .forEach(entry -> doubts.add(new Doubt(Doubt.Kind.ONLY_SKIPPED, entry.path())));
+    }
+    Map<Doubt.Kind, Doubt> first = new TreeMap<>();
+    doubts.stream()
+        .sorted(Comparator.comparing(Doubt::path))
+        .forEach(doubt -> first.putIfAbsent(doubt.kind(), doubt));
+    return List.copyOf(first.values());
   }
 
   private LoggedTable seenFrom(List<Entry> named, LoggedTable table) {
@@ -128,7 +141,8 @@ public final class FileWalk {
         tree.stat(pattern.startsWith("/") ? "/" : "").thenApply(FileWalk::asList);
     for (int i = 0; i < parts.size(); i++) {
       String part = parts.get(i);
-      boolean anyFolders = part.equals(ANY_FOLDERS) && i < parts.size() - 1;
+      boolean last = i == parts.size() - 1;
+      boolean anyFolders = part.equals(ANY_FOLDERS) && !last;
       found =
           found
               .thenApply(FileWalk::folders)
@@ -136,20 +150,33 @@ public final class FileWalk {
                   folders ->
                       anyFolders
                           ? withFoldersBelow(folders).thenApply(FileWalk::byPath)
-                          : Batches.flatMap(folders, folder -> matchesIn(folder, part)));
+                          : Batches.flatMap(folders, folder -> matchesIn(folder, part, last)));
     }
     return found;
   }
 
-  private CompletionStage<List<Entry>> matchesIn(Entry folder, String part) {
+  private CompletionStage<List<Entry>> matchesIn(Entry folder, String part, boolean last) {
     if (!PathPattern.hasWildcard(part)) {
       boolean top = folder.path().isEmpty() || folder.path().equals("/");
       return tree.stat(folder.path() + (top ? "" : "/") + part).thenApply(FileWalk::asList);
     }
     Pattern regex = regex(part);
     return list(folder)
+        .thenApply(all -> last ? noteUnfinished(all, regex) : all)
         .thenApply(all -> all.stream().filter(e -> regex.matcher(e.name()).matches()).toList())
         .thenApply(found -> hasHiddenMark(part) ? found : visible(found));
+  }
+
+  /** Notes what would match if it were finished, and returns the entries. */
+  private List<Entry> noteUnfinished(List<Entry> entries, Pattern regex) {
+    for (Doubt doubt : ListingRules.doubts(entries)) {
+      String name = doubt.path().substring(doubt.path().lastIndexOf('/') + 1);
+      if (doubt.kind() == Doubt.Kind.UNFINISHED
+          && regex.matcher(name.replace(ListingRules.COPYING, "")).matches()) {
+        doubts.add(doubt);
+      }
+    }
+    return entries;
   }
 
   private static Pattern regex(String part) {
@@ -161,7 +188,12 @@ public final class FileWalk {
   }
 
   private CompletionStage<List<Entry>> withAllBelow(List<Entry> entries) {
-    return descend(entries, this::visible);
+    return descend(
+        entries,
+        level -> {
+          doubts.addAll(ListingRules.doubts(level));
+          return visible(level);
+        });
   }
 
   private CompletionStage<List<Entry>> withFoldersBelow(List<Entry> folders) {
@@ -191,7 +223,7 @@ public final class FileWalk {
     // Troupe's own records in a table are no news.
     entries.stream()
         .filter(entry -> isHidden(entry) && !entry.name().startsWith(".troupe-"))
-        .forEach(e -> hidden.add(e.path()));
+        .forEach(e -> hidden.put(e.path(), e));
     return entries.stream().filter(entry -> !isHidden(entry)).toList();
   }
 
@@ -201,7 +233,7 @@ public final class FileWalk {
       return !entry.name().contains("=");
     }
     return hasHiddenMark(entry.name())
-        || (forJob && !entry.isFolder() && entry.name().endsWith(UNFINISHED));
+        || (forJob && !entry.isFolder() && entry.name().endsWith(ListingRules.COPYING));
   }
 
   private boolean hasHiddenMark(String name) {

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a job's inputs stand for.
@@ -14,35 +13,32 @@ import org.apache.pekko.annotation.InternalApi;
  * @param empty the inputs without any file
  * @param tables those that the inputs reach into
  * @param skipped how many files the job's filter has left out
+ * @param doubts what {@link ListingRules} refuse
  */
-@InternalApi
 public record InputListing(
     List<FileTree.Entry> files,
     long hidden,
     List<String> empty,
     List<LoggedTable> tables,
-    long skipped) {
+    long skipped,
+    List<Doubt> doubts) {
 
   static final String IGNORE_LOG = "input.ignore-table-log";
 
   public InputListing(List<FileTree.Entry> files, long hidden, List<String> empty) {
-    this(files, hidden, empty, List.of());
-  }
-
-  public InputListing(
-      List<FileTree.Entry> files, long hidden, List<String> empty, List<LoggedTable> tables) {
-    this(files, hidden, empty, tables, 0);
+    this(files, hidden, empty, List.of(), 0, List.of());
   }
 
   public InputListing withFiles(List<FileTree.Entry> others) {
-    return new InputListing(others, hidden, empty, tables, skipped);
+    return new InputListing(others, hidden, empty, tables, skipped, doubts);
   }
 
   /** Counts these files as skipped. */
   public InputListing without(Set<String> paths) {
     List<FileTree.Entry> left =
         files.stream().filter(file -> !paths.contains(file.path())).toList();
-    return new InputListing(left, hidden, empty, tables, skipped + files.size() - left.size());
+    return new InputListing(
+        left, hidden, empty, tables, skipped + files.size() - left.size(), doubts);
   }
 
   /** The listings of several inputs as one. */
@@ -51,7 +47,9 @@ public record InputListing(
         all.stream().flatMap(one -> one.files().stream()).toList(),
         all.stream().mapToLong(InputListing::hidden).sum(),
         all.stream().flatMap(one -> one.empty().stream()).toList(),
-        all.stream().flatMap(one -> one.tables().stream()).toList());
+        all.stream().flatMap(one -> one.tables().stream()).toList(),
+        0,
+        all.stream().flatMap(one -> one.doubts().stream()).toList());
   }
 
   /** Whether the job reads a {@link LoggedTable}'s files as they are. */

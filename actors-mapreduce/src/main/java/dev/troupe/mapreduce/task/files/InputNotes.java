@@ -7,20 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the planner has noticed about a job's input. It is journaled among the job's parameters, and
  * shown among its counters.
  */
-@InternalApi
 public final class InputNotes {
 
   private static final String PREFIX = "job.noted.";
   private static final String EMPTY = "input without files: ";
-
-  /** Releases 0.3 to 0.5 have noted it for jobs that a worker of 0.2 took part in. */
-  private static final String FORMER = "run by the rules of fd3f04f6";
 
   /** Any further inputs without files are counted together. */
   private static final int MOST_NAMED = 20;
@@ -78,8 +73,7 @@ public final class InputNotes {
             note ->
                 note.getKey().startsWith(EMPTY)
                     || note.getKey().equals(Counters.HIDDEN_FILES)
-                    || note.getKey().equals(TableCommit.REPEATED)
-                    || note.getKey().equals(FORMER))
+                    || note.getKey().equals(TableCommit.REPEATED))
         .map(note -> line(note.getKey(), note.getValue()))
         .toList();
   }
@@ -88,9 +82,6 @@ public final class InputNotes {
     if (counter.equals(TableCommit.REPEATED)) {
       return "this run has taken effect before, so it writes nothing; a new --key would write again";
     }
-    if (counter.equals(FORMER)) {
-      return "warning: a worker was not upgraded yet, so this job keeps the old rules: a CR alone ends no line, and a mark ends a word";
-    }
     if (counter.equals(Counters.HIDDEN_FILES)) {
       return count == 1
           ? "skipped 1 file or folder whose name begins with _ or ."
@@ -98,7 +89,7 @@ public final class InputNotes {
     }
     String input = counter.substring(EMPTY.length());
     return input.equals(OTHERS)
-        ? "warning: %s more inputs have no file to read".formatted(count)
-        : "warning: the input %s has no file to read".formatted(input);
+        ? "%s more inputs have no file to read".formatted(count)
+        : "the input %s has no file to read".formatted(input);
   }
 }

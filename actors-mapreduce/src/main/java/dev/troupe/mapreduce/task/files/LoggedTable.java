@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.task.files;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A table whose log, and not its folder, says which files and rows belong to it.
@@ -10,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param format such as Delta Lake
  * @param parts the files and folders in it that an input names; none if it names the whole table
  */
-@InternalApi
 public record LoggedTable(String folder, String format, List<String> parts) {
 
   static final String DELTA = "Delta Lake";

@@ -6,12 +6,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The syntax of patterns, as shells have it: {@code *}, {@code ?}, {@code [abc]}, {@code {a,b}}.
  */
-@InternalApi
 public final class PathPattern {
 
   private static final Pattern WILDCARD = Pattern.compile("[*?\\[]");

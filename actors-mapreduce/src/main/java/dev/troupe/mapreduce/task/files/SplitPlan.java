@@ -16,13 +16,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Divides a job's files among map tasks (§3.1, step 1; §3.5). Only neighbours share a task, so a
  * key's values arrive in the same order however the files are divided.
  */
-@InternalApi
 public final class SplitPlan {
 
   /** A job with this parameter gets the same tasks on every cluster. */

@@ -14,20 +14,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes the files out of a job's input whose folders fail its filter. A file's own column wins over
  * its folder's, so the footer or header of each such file is read. JSON has none, and stays.
  */
-@InternalApi
 public final class FolderSkipping {
 
   /** More files would take too long. The tasks of the others still skip Parquet's row groups. */
   private static final int MOST_FILES = 20_000;
 
   /** Reads from a file system. */
-  @InternalApi
   public interface Source {
     /** The bytes of the split; none if they can never be read, which the file's task reports. */
     CompletionStage<byte[]> read(Split bytes);

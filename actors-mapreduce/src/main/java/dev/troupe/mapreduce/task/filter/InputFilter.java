@@ -21,13 +21,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Applies a job's {@link RowFilter} to what is stored: the names of folders, and the bounds of
  * columns. It skips nothing in doubt, so a task still reports a value that does not fit.
  */
-@InternalApi
 public final class InputFilter {
 
   public static final InputFilter NONE = new InputFilter(List.of(), Map.of());

@@ -13,7 +13,6 @@ import java.time.LocalTime;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -27,7 +26,6 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Finds in a record's class file whether a component gives back the value that it was given. */
-@InternalApi
 public final class PlainComponents {
 
   /** The classes that a filter compares. */

@@ -3,13 +3,11 @@ package dev.troupe.mapreduce.task.filter;
 import dev.troupe.mapreduce.api.JobSpec;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Conditions on a table's columns, all of which must hold. They only allow the engine to skip rows
  * that cannot match, so the mapper still tests each row that it gets.
  */
-@InternalApi
 public record RowFilter(List<Term> terms) {
 
   public static final String PARAMETER = "job.input.where";
@@ -26,7 +24,6 @@ public record RowFilter(List<Term> terms) {
    *
    * @param column as {@code RecordColumns} names it
    */
-  @InternalApi
   public record Term(String column, List<Range> ranges) {
     public Term {
       ranges = List.copyOf(ranges);
@@ -54,7 +51,6 @@ public record RowFilter(List<Term> terms) {
   }
 
   /** The values between two ends, which have the class of the component. Null is an open end. */
-  @InternalApi
   public record Range(Object least, boolean withLeast, Object greatest, boolean withGreatest) {}
 
   /** The filter of a job with one mapper; {@link #NONE} if it declares none. */

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.generated;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The code that is generated for one class of records. Each component has a call of its own in it,
@@ -12,11 +11,9 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>It explains no failure. A caller that catches one does the same work by its general path,
  * which knows the words for it.
  */
-@InternalApi
 public abstract class RecordCode {
 
   /** Generates a class's code once it is in heavy use: doing so at once would slow small jobs. */
-  @InternalApi
   public static final class Lazy {
     /** How many records take the general path first. */
     public static final int GENERAL_USES = 2_000;

@@ -5,7 +5,7 @@ import dev.troupe.mapreduce.task.FaultException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
+import java.util.function.BiConsumer;
 
 /**
  * What becomes of a record that cannot be read: it ends the job, or is counted if the job skips.
@@ -38,12 +38,18 @@ public final class BadInput {
   private final String path;
   private final boolean skip;
   private long skipped;
+  private BiConsumer<String, String> listener = (place, cause) -> {};
   private boolean binary;
   private final Map<String, Long> counters = new TreeMap<>();
 
   public BadInput(String path, boolean skip) {
     this.path = path;
     this.skip = skip;
+  }
+
+  /** Tells the place and the cause of each record that is left out from here on. */
+  public void onSkip(BiConsumer<String, String> listener) {
+    this.listener = listener;
   }
 
   /** Returns if the record is to be left out. */
@@ -56,12 +62,12 @@ public final class BadInput {
   }
 
   /** Returns if the record at this place is to be left out. */
-  @InternalApi
   public void found(String place, String what) {
     if (!skip) {
       throw failure(place, what);
     }
     skipped++;
+    listener.accept(place, what.replace(HOW_TO_SKIP, ""));
   }
 
   /** For what cannot be left out, as nothing behind it can be read either. */
@@ -74,7 +80,6 @@ public final class BadInput {
   }
 
   /** Names the file and the place in it. */
-  @InternalApi
   public FaultException failure(String place, String what) {
     return new FaultException(
         Fault.of(Fault.Kind.BAD_INPUT, "%s, %s: %s".formatted(path, place, what)));
@@ -85,7 +90,6 @@ public final class BadInput {
   }
 
   /** Whether the file is read as text, but seems to be none. */
-  @InternalApi
   public boolean isBinary() {
     return binary;
   }
@@ -95,7 +99,6 @@ public final class BadInput {
   }
 
   /** Adds to one of the task's counters. */
-  @InternalApi
   public void count(String counter, long amount) {
     counters.merge(counter, amount, Long::sum);
   }

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Watches a header that the job has not vouched for with {@code csv.header=true}. A doubt fails a
- * job that takes its columns from the file. One that names them in its code gets a warning, because
- * it may know better.
+ * Watches the rows below a header. It refuses a header that looks like data or a title, unless the
+ * job's record or {@code csv.header=true} vouches for it.
  */
 final class CsvHeader {
 
   private static final String HOW_TO_CONFIRM = ", and -D csv.header=true takes it for the header";
 
+  private static final String SKIPPED = "repeated headers skipped";
+
   private final List<String> names;
   private final String place;
-  private final boolean refuses;
+  private final String repeated;
   private final BadInput bad;
 
   /** Null once it has decided, or if there is nothing to decide. */
@@ -28,27 +29,33 @@ final class CsvHeader {
    * @param components of the job's record; none unless it reads a table
    */
   CsvHeader(
-      List<String> names, Optional<String> place, Optional<List<String>> components, BadInput bad) {
+      List<String> names,
+      CsvOptions options,
+      Optional<String> place,
+      Optional<List<String>> components,
+      BadInput bad) {
     this.names = names;
     this.place = place.orElse("");
     this.bad = bad;
     boolean confirmed =
-        components.filter(own -> ColumnNames.haveOneInCommon(own, names)).isPresent();
-    refuses = components.isPresent() && !confirmed;
+        !options.doubtsHeader()
+            || components.filter(own -> ColumnNames.haveOneInCommon(own, names)).isPresent();
+    repeated = options.repeated();
     check = confirmed || place.isEmpty() ? null : new CsvHeaderCheck(names);
   }
 
   /** Takes the row that {@code lines} has; false if it is to be left out. */
   boolean admits(List<String> fields, CsvLines lines) {
-    if (isRepeated(fields)) {
-      if (refuses) {
+    if (!repeated.equals("data") && isRepeated(fields)) {
+      if (repeated.equals("skip")) {
+        bad.count(SKIPPED);
+      } else {
         bad.found(
             lines.place(),
-            "this row repeats the header, as in files that were joined; -D csv.header=true reads it as data"
-                + BadInput.HOW_TO_SKIP);
-        return false;
+            "this row repeats the header, as in files that were joined; -D %s=skip leaves it out, and =data reads it"
+                .formatted(CsvOptions.REPEATED));
       }
-      bad.count(InputWarnings.REPEATED_HEADERS);
+      return false;
     } else if (check != null && check.add(fields, lines.text())) {
       decide();
     }
@@ -61,7 +68,8 @@ final class CsvHeader {
     }
     // Each of the joined files may have had a byte-order mark.
     for (int i = names.size() - 1; i >= 0; i--) {
-      if (!names.get(i).equals(fields.get(i).replace("\ufeff", "").strip())) {
+      String field = fields.get(i);
+      if (!names.get(i).equals((i == 0 ? field.replace("\ufeff", "") : field).strip())) {
         return false;
       }
     }
@@ -72,10 +80,8 @@ final class CsvHeader {
   void decide() {
     Optional<String> doubt = check == null ? Optional.empty() : check.doubt();
     check = null;
-    if (doubt.isPresent() && refuses) {
+    if (doubt.isPresent()) {
       throw bad.failure(place, doubt.get() + HOW_TO_CONFIRM);
-    } else if (doubt.isPresent()) {
-      bad.count(InputWarnings.DOUBTFUL_HEADERS);
     }
   }
 }

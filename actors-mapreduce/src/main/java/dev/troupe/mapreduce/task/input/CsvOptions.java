@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param separator none if each file is to tell
  * @param header whether the first row names the columns
  * @param doubtsHeader whether that is only the default, and not the job's own word
+ * @param repeated what becomes of a row that repeats the header: fail, skip or data
  * @param skipLines how many lines stand above the first row
  * @param backslash whether a backslash escapes quotes, as in what Spark writes
  * @param uneven whether rows may differ in their number of fields
@@ -20,6 +21,7 @@ record CsvOptions(
     Optional<Character> separator,
     boolean header,
     boolean doubtsHeader,
+    String repeated,
     long skipLines,
     boolean backslash,
     boolean uneven,
@@ -28,7 +30,7 @@ record CsvOptions(
 
   /** Whether a field that begins with a double quote is quoted. */
   enum Quote {
-    /** It is, but not without a word where the file may be an export without quoting. */
+    /** It is, unless the file may as well be an export without quoting, which is refused. */
     AUTO,
     DOUBLE,
     NONE
@@ -39,6 +41,7 @@ record CsvOptions(
 
   static final String SEPARATOR = "csv.separator";
   static final String HEADER = "csv.header";
+  static final String REPEATED = "csv.repeated-header";
   static final String SKIP_LINES = "csv.skip-lines";
   static final String ESCAPE = "csv.escape";
   static final String UNEVEN = "csv.uneven";
@@ -57,6 +60,7 @@ record CsvOptions(
         Optional.ofNullable(parameters.asMap().get(SEPARATOR)).map(CsvOptions::separator),
         parameters.choice(HEADER, "true", "false").equals("true"),
         !parameters.asMap().containsKey(HEADER),
+        parameters.choice(REPEATED, "fail", "skip", "data"),
         skipLines,
         parameters.choice(ESCAPE, escapes).equals("backslash"),
         parameters.choice(UNEVEN, "false", "true").equals("true"),

@@ -25,6 +25,9 @@ final class CsvParser {
 
   private List<String> fields;
 
+  /** Whether a row has shown that the file's writer quotes. */
+  private boolean usesQuoting;
+
   CsvParser(LineReader reader, CsvLines lines, CsvOptions options, char separator, BadInput bad) {
     this.reader = reader;
     this.lines = lines;
@@ -64,8 +67,27 @@ final class CsvParser {
     if (width.isPresent() || problem.isEmpty()) {
       refuseSwallowedRows(width.orElseGet(() -> fields.size()));
     }
-    bad.count(InputWarnings.QUOTED_ROWS);
+    if (problem.isEmpty() && !usesQuoting) {
+      refuseNeedlessQuotes(width.isEmpty() && options.header());
+    }
     return problem.map(what -> what + CsvQuotes.HOW_TO_SWITCH_OFF);
+  }
+
+  /** Quotes that the field would not need may as well belong to its value. */
+  private void refuseNeedlessQuotes(boolean isHeader) {
+    String row = lines.text();
+    usesQuoting =
+        isHeader
+            || lines.count() > 1
+            || row.contains("\"\"")
+            || options.backslash()
+            || CsvQuotes.split(row, separator, MOST_FIELDS).size() != fields.size();
+    if (!usesQuoting) {
+      throw bad.failure(
+          lines.place(),
+          "a field is in quotes, but files with this separator often have no quoting%s, and -D %s=double drops them"
+              .formatted(CsvQuotes.HOW_TO_SWITCH_OFF, CsvOptions.QUOTE));
+    }
   }
 
   private void refuseSwallowedRows(int width) {

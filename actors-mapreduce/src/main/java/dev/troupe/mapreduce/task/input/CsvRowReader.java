@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.CsvRow;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,9 +23,10 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
    * @param names none if it has no header
    * @param width the number of fields
    * @param dataFrom lines that begin before this offset are no data
+   * @param first the header, or else the first row
    */
-  record Layout(char separator, List<String> names, int width, long dataFrom) {
-    static final Layout NO_ROWS = new Layout(',', List.of(), 0, Long.MAX_VALUE);
+  record Layout(char separator, List<String> names, int width, long dataFrom, CsvRow first) {
+    static final Layout NO_ROWS = new Layout(',', List.of(), 0, Long.MAX_VALUE, BLANK);
   }
 
   private final LineReader reader;
@@ -39,7 +41,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   private CsvParser parser;
 
-  /** Null unless the header may be doubted. */
+  /** Null without a header. */
   private CsvHeader header;
 
   private boolean begun;
@@ -120,8 +122,8 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
   }
 
   private void watchHeader(Optional<String> place) {
-    if (options.doubtsHeader()) {
-      header = new CsvHeader(layout.names(), place, components, bad);
+    if (options.header()) {
+      header = new CsvHeader(layout.names(), options, place, components, bad);
     }
   }
 
@@ -153,7 +155,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
     }
     if (blanksAbove > 0 && !options.header() && blankLinesAreRows()) {
       bytesOfBlank = (lines.place().offset() - firstBlank) / blanksAbove;
-      layout = new Layout(layout.separator(), layout.names(), 1, firstBlank);
+      layout = new Layout(layout.separator(), layout.names(), 1, firstBlank, layout.first());
     } else if (blanksAbove > 0) {
       bad.count(Counters.BLANK_LINES, blanksAbove);
       blanksAbove = 0;
@@ -172,7 +174,8 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
       return false;
     }
     long dataFrom = lines.place().offset() + (options.header() ? 1 : 0);
-    layout = new Layout(separator, headerNames(), fields.size(), dataFrom);
+    CsvRow first = new CsvRow(List.of(), fields, lines.text());
+    layout = new Layout(separator, headerNames(), fields.size(), dataFrom, first);
     return true;
   }
 
@@ -219,8 +222,14 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
       return accept();
     }
     // A stray quote makes one row of many. The count must not hide how many are lost.
-    for (int i = parser.hasFailed() ? lines.count() : 1; i > 0; i--) {
-      bad.found(lines.place(), problem.get() + BadInput.HOW_TO_SKIP);
+    BadInput.Place place = lines.place();
+    bad.found(place, problem.get() + BadInput.HOW_TO_SKIP);
+    for (int i = 1; parser.hasFailed() && i < lines.count(); i++) {
+      String line =
+          place.line() > 0
+              ? "line " + (place.line() + i)
+              : i + " lines below byte " + place.offset();
+      bad.found(line, "this line belongs to the broken row " + place);
     }
     return false;
   }
@@ -247,6 +256,11 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   char separator() {
     return layout.separator();
+  }
+
+  /** Makes a table's values of the rows, once there is one. */
+  CsvFields fields(Parameters parameters) {
+    return new CsvFields(options, CsvFields.trim(parameters), layout.separator(), layout.first());
   }
 
   private boolean isTable() {

@@ -1,10 +1,8 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.task.SplitCut;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes so many bytes from the beginning of a file. */
-@InternalApi
 public final class FirstBytes implements SplitCut {
   private long left;
 

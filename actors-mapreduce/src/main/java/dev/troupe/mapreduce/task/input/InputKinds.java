@@ -5,13 +5,12 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A node of release 0.2 cannot read a message or a journal with an {@link InputKind} that it does
- * not know. So a job with a later kind says {@code TEXT}, and has its kind in a parameter.
+ * Tells a job's {@link InputKind}. For the kinds that {@code -D} can choose, its description says
+ * {@code TEXT} and has the kind in a parameter. The stored hashes of keys and steps cover that
+ * form.
  */
-@InternalApi
 public final class InputKinds {
 
   /** The parameter that has the kind; {@code -D} may set it, too. */

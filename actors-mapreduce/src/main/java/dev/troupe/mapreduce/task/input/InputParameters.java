@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Parameters of a job that decide how its input is read. */
 public final class InputParameters {
@@ -33,16 +32,22 @@ public final class InputParameters {
     return (int) bytes;
   }
 
-  /**
-   * Further parameters that follow from these. A worker of release 0.3 would ignore {@code
-   * csv.quote}, but refuses this {@code csv.escape}.
-   */
-  @InternalApi
+  /** Further parameters that follow from these: CSV without quotes has no escape. */
   public static Map<String, String> implied(Parameters parameters) {
     return parameters.get(CsvOptions.QUOTE, "").equals(CsvOptions.NONE)
             && parameters.get(CsvOptions.ESCAPE, "quote").equals("quote")
         ? Map.of(CsvOptions.ESCAPE, CsvOptions.NONE)
         : Map.of();
+  }
+
+  /** Whether a file that seems binary is read as text all the same. */
+  static boolean takesBinary(Parameters parameters) {
+    return parameters.choice("input.binary", "fail", "text").equals("text");
+  }
+
+  /** Whether the last counts if an object of JSON has a name twice. */
+  static boolean takesLastField(Parameters parameters) {
+    return parameters.choice("input.duplicate-fields", "fail", "last").equals("last");
   }
 
   static boolean replacesMalformed(Parameters parameters) {

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import java.io.InputStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a map task reads of one file.
@@ -13,5 +12,4 @@ import org.apache.pekko.annotation.InternalApi;
  * @param in the content from {@link SplitCut#from()} on, unpacked. It may throw a {@code
  *     FaultException}
  */
-@InternalApi
 public record InputPiece(Split split, byte[] head, InputStream in) {}

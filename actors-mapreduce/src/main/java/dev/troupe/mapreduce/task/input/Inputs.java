@@ -4,20 +4,21 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.SideCopies;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** How the input of a job is divided among its map tasks. */
 public final class Inputs {
 
   /** Each split of a divided file of CSV finds the header among so many first bytes. */
-  @InternalApi public static final int LONGEST_HEAD = 64 << 10;
+  public static final int LONGEST_HEAD = 64 << 10;
 
   private Inputs() {}
 
@@ -27,6 +28,9 @@ public final class Inputs {
       Parameters parameters = new Parameters(job.parameters());
       InputParameters.maxRecord(parameters);
       InputParameters.readsOwnReplica(parameters);
+      InputParameters.takesBinary(parameters);
+      InputParameters.takesLastField(parameters);
+      SideCopies.areShared(parameters);
       TextEncoding.of(new byte[0], parameters);
       Packing.check(job);
       FileList.isAllowed(job);
@@ -36,6 +40,7 @@ public final class Inputs {
       if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.TABLE)) {
         CsvOptions.of(parameters);
         TableParameters.checkInput(parameters);
+        var unused = CsvFields.trim(parameters);
       }
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
@@ -54,14 +59,21 @@ public final class Inputs {
     if (job.input() == InputKind.RECORDS) {
       return chunks(path, length, chunkBytes);
     }
-    if (InputKinds.readsFromStart(job, new byte[0])) {
+    if (InputKinds.readsFromStart(job, new byte[0]) || mayDropHeader(job, path)) {
       return new Splits(path, length, Math.max(1, length));
     }
     return new Splits(path, length, job.splitBytes() == 0 ? chunkBytes : job.splitBytes());
   }
 
+  /** A script that skips the first line would drop a row of data in each further split. */
+  private static boolean mayDropHeader(JobSpec job, String path) {
+    return StreamingJob.runsPrograms(job)
+        && InputKinds.of(job) == InputKind.TEXT
+        && job.splitBytes() == 0
+        && path.matches("(?is).*\\.[ct]sv");
+  }
+
   /** The splits of a GFS file of records. */
-  @InternalApi
   public static List<Split> splitsOfRecords(
       JobSpec job, String path, long length, long chunkBytes) {
     return InputKinds.readsStreams(job) && !InputKinds.readsFromStart(job, RecordLines.head())
@@ -75,7 +87,6 @@ public final class Inputs {
   }
 
   /** How many of a file's first bytes the job's tasks need. */
-  @InternalApi
   public static int headBytes(JobSpec job) {
     InputKind kind = InputKinds.of(job);
     return (kind == InputKind.CSV || kind == InputKind.TABLE)

@@ -17,6 +17,7 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Reads the elements of a file that is an array of JSON, or several in a row. It holds one element
@@ -35,6 +36,7 @@ final class JsonArrayReader implements RecordReader<Long, JsonValue> {
 
   private final TextEncoding encoding;
   private final int maxRecord;
+  private final Function<String, JsonValue> json;
   private final BadInput bad;
   private final JsonParser parser;
 
@@ -47,10 +49,16 @@ final class JsonArrayReader implements RecordReader<Long, JsonValue> {
   private long line = 1;
   private JsonValue value;
 
-  JsonArrayReader(InputStream in, TextEncoding encoding, int maxRecord, BadInput bad)
+  JsonArrayReader(
+      InputStream in,
+      TextEncoding encoding,
+      int maxRecord,
+      Function<String, JsonValue> json,
+      BadInput bad)
       throws IOException {
     this.encoding = encoding;
     this.maxRecord = maxRecord;
+    this.json = json;
     this.bad = bad;
     bytesRead = in.readNBytes(encoding.markLength()).length;
     CodingErrorAction action =
@@ -126,7 +134,7 @@ final class JsonArrayReader implements RecordReader<Long, JsonValue> {
       bad.count(Counters.REPLACED_LINES);
     }
     try {
-      value = JsonValue.parse(text);
+      value = json.apply(text);
       return true;
     } catch (IllegalArgumentException e) {
       bad.found(where(), "this row is no JSON: " + e.getMessage() + BadInput.HOW_TO_SKIP);

@@ -2,15 +2,18 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.Counters;
+import java.util.function.Function;
 
 /** One value of JSON in each line. Blank lines are no records. */
 final class JsonLinesReader implements RecordReader<Long, JsonValue> {
 
   private final LineReader lines;
+  private final Function<String, JsonValue> json;
   private final BadInput bad;
   private JsonValue value;
 
-  JsonLinesReader(LineReader lines, BadInput bad) {
+  JsonLinesReader(LineReader lines, Function<String, JsonValue> json, BadInput bad) {
+    this.json = json;
     this.lines = lines;
     this.bad = bad;
   }
@@ -31,7 +34,7 @@ final class JsonLinesReader implements RecordReader<Long, JsonValue> {
 
   private boolean parses(String line) {
     try {
-      value = JsonValue.parse(line);
+      value = json.apply(line);
       return true;
     } catch (IllegalArgumentException e) {
       bad.found(lines.place(), "this line is no JSON: " + e.getMessage() + BadInput.HOW_TO_SKIP);

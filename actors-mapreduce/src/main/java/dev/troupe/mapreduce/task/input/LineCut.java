@@ -68,7 +68,7 @@ final class LineCut implements SplitCut {
   /** All of it lies within the split: only its last line end matters. */
   private int takeWhole(byte[] bytes, int offset, int length) {
     for (int i = length - 1; i >= 0; i--) {
-      if (bytes[offset + i] == '\n' || (bytes[offset + i] == '\r' && encoding.loneReturnEnds())) {
+      if (bytes[offset + i] == '\n' || bytes[offset + i] == '\r') {
         line = position + i + 1;
         break;
       }
@@ -84,8 +84,7 @@ final class LineCut implements SplitCut {
     returnSoFar = (inUnit == 0 || returnSoFar) && next == encoding.lineReturn()[inUnit];
     position++;
     // A line is whole at its CR. An LF behind that is for the next split to pass over.
-    boolean lineEnds =
-        (feedSoFar || (returnSoFar && encoding.loneReturnEnds())) && inUnit == unit - 1;
+    boolean lineEnds = (feedSoFar || returnSoFar) && inUnit == unit - 1;
     if (lineEnds && position < range.end()) {
       line = position;
     }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 
 /** Lines of text, without their ends. A line in UTF-8 is decoded only if somebody asks for it. */
@@ -18,6 +19,7 @@ final class LineReader implements Lines {
   private final int maxRecord;
   private final BadInput bad;
 
+  private final boolean takesBinary;
   private boolean checks = true;
   private boolean malformed;
 
@@ -31,7 +33,14 @@ final class LineReader implements Lines {
   private byte[] converted;
 
   /** The stream begins where {@link LineCut#from()} says. */
-  LineReader(InputStream in, Split split, TextEncoding encoding, int maxRecord, BadInput bad) {
+  LineReader(
+      InputStream in,
+      Split split,
+      TextEncoding encoding,
+      int maxRecord,
+      BadInput bad,
+      boolean takesBinary) {
+    this.takesBinary = takesBinary;
     this.encoding = encoding;
     this.maxRecord = maxRecord;
     this.bad = bad;
@@ -62,6 +71,11 @@ final class LineReader implements Lines {
     boolean doubtful = utf8 && !scanner.isTooLong() && (!valid || (!checks && !scanner.isAscii()));
     if (doubtful && BinaryCheck.hasZero(scanner.buffer(), scanner.from(), scanner.length())) {
       bad.markBinary();
+      // A checked line is refused, skipped or replaced as the job asks.
+      if (!checks) {
+        int from = scanner.from();
+        refuseBinary(Arrays.copyOfRange(scanner.buffer(), from, from + scanner.length()));
+      }
     }
     converts = !utf8 || !valid;
     malformed = !valid && !encoding.replaces();
@@ -69,6 +83,15 @@ final class LineReader implements Lines {
       bad.count(Counters.REPLACED_LINES);
     }
     return true;
+  }
+
+  /** Fails for bytes of the file that are no text, unless the job takes any. */
+  void refuseBinary(byte[] bytes) {
+    if (!takesBinary && BinaryCheck.isBinary(bytes, encoding.charset())) {
+      throw bad.failure(
+          0,
+          "the file seems to be binary; -D input.encoding=NAME names its character set, and -D input.binary=text reads it as lines all the same");
+    }
   }
 
   private boolean isValidUtf8() {

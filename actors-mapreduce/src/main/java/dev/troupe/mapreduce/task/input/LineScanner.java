@@ -93,10 +93,6 @@ final class LineScanner {
     int at = next;
     while (true) {
       at = unit == 1 ? scanBytes(at) : scanUnits(at);
-      if (!encoding.loneReturnEnds() && isLoneReturn(at)) {
-        at += unit;
-        continue;
-      }
       if (at + 2 * unit <= filled) {
         return at;
       }
@@ -110,13 +106,6 @@ final class LineScanner {
       fill();
       at = next + scanned;
     }
-  }
-
-  /** Whether there is a CR, and enough is read to know that no LF follows. */
-  private boolean isLoneReturn(int at) {
-    return at + unit <= filled
-        && encoding.isReturn(buffer, at)
-        && (at + 2 * unit <= filled ? !encoding.isFeed(buffer, at + unit) : atEnd);
   }
 
   /** Looks at eight bytes at once: the lowest zero byte of a word is the first to borrow. */

@@ -1,12 +1,9 @@
 package dev.troupe.mapreduce.task.input;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * Lines of text, also as bytes, for a caller that needs no {@code String}. The bytes are valid
  * UTF-8 whatever the file's encoding, have no line end, and are good until {@link #next()}.
  */
-@InternalApi
 public interface Lines extends RecordReader<Long, String> {
 
   /** Holds the line; the caller must not change it. */

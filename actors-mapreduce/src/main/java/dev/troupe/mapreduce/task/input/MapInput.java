@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.FormerRules;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -20,13 +19,11 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Goes over the local input of a map task: one split, or the {@linkplain FileList bundle} of many
  * small files. Readers get each as a plain stream, whether or not the file is packed.
  */
-@InternalApi
 public final class MapInput implements AutoCloseable {
 
   /** Stands for the length of a packed file's content, which is known only at its end. */
@@ -98,7 +95,6 @@ public final class MapInput implements AutoCloseable {
     }
     begun = true;
     refuse(Packing.refusal(job, task.split().path(), task.head()));
-    refuse(FormerRules.refusal(job, task.split().path(), task.head()));
     if (!plain && task.split().start() > 0) {
       return false;
     }

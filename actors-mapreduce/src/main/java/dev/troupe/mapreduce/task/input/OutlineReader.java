@@ -16,10 +16,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads the {@link Outline} of a file in another file system, with few requests. */
-@InternalApi
 public record OutlineReader(JobSpec job, Function<Split, CompletionStage<byte[]>> source) {
 
   /** Such a file is read with one request. */

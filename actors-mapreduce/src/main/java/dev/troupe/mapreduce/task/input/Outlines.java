@@ -15,17 +15,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds a file's {@link Outline} from a small part of it. There is none for JSON, whose rows each
  * have their own columns, nor for a bad file, which its task reports.
  */
-@InternalApi
 public final class Outlines {
 
   /** Enough for a block of zstd. */
-  private static final int BEGINNING = 132 << 10;
+  public static final int BEGINNING = 132 << 10;
 
   private Outlines() {}
 

@@ -13,13 +13,11 @@ import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides whether a job unpacks a file. A packed file cannot be read from its middle, so all of it
  * belongs to the split that begins at 0, and any other split of it is empty.
  */
-@InternalApi
 public final class Packing {
 
   /** Whether packed files are unpacked, or read as they are. */
@@ -45,12 +43,6 @@ public final class Packing {
     applies(job);
     limit(job, 0);
     OutputPacking.of(job);
-  }
-
-  /** Whether the job has a parameter on packing that a worker of release 0.2 would ignore. */
-  public static boolean isAskedFor(JobSpec job) {
-    return OutputPacking.of(job) != OutputPacking.NONE
-        || (job.input() == InputKind.WHOLE_FILE && applies(job));
   }
 
   /** Whether the job looks for packed files. A mapper of whole files may want their own bytes. */

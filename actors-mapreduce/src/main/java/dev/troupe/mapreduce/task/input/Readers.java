@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes the reader of a split whose bytes are on the local disk. */
 public final class Readers {
@@ -31,7 +30,6 @@ public final class Readers {
   }
 
   /** The same for a piece of a {@link MapInput}. Closing the reader closes the piece's stream. */
-  @InternalApi
   public static RecordReader<?, ?> open(
       JobSpec job,
       InputPiece piece,
@@ -56,7 +54,6 @@ public final class Readers {
   }
 
   /** Reads a whole local file of pairs, which is not packed. */
-  @InternalApi
   public static <K, V> RecordReader<K, V> pairs(
       Path file, Codec<K> keys, Codec<V> values, Parameters parameters) {
     long length = file.toFile().length();

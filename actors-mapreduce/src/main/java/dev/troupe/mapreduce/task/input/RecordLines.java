@@ -6,13 +6,11 @@ import dev.troupe.mapreduce.task.Split;
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
 import java.util.Arrays;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A GFS file of records as the input of a job that reads text. The worker brings the records of the
  * split's chunks to the local disk, each as a line.
  */
-@InternalApi
 public final class RecordLines {
 
   /** A record's header with an impossible length. No text in UTF-8 begins so. */

@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.task.input;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The records of one split, in order. */
 public interface RecordReader<K, V> extends AutoCloseable {
 
@@ -13,7 +11,6 @@ public interface RecordReader<K, V> extends AutoCloseable {
   V value();
 
   /** Tells people where the current record is in its file; empty if that is not known. */
-  @InternalApi
   default String where() {
     return "";
   }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Bytes that are left out of a map task's input file, because the task reads them from a replica on
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param after how many bytes of the input file come before them
  * @param offset in the replica
  */
-@InternalApi
 public record ReplicaRange(int after, LocalReplica replica, long offset, long count) {
 
   /** The name of an input file that has such a range. */

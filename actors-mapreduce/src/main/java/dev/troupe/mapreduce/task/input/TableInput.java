@@ -36,10 +36,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells a table's format by the first bytes of each file, and opens its rows. */
-@InternalApi
 public final class TableInput {
   /**
    * An object at the start, or at the start of a line behind some that are no JSON. CSV would
@@ -117,7 +115,7 @@ public final class TableInput {
   public static void checkStep(JobSpec job, String path) {
     if (OutputPacking.isForTable(job)
         && InputKinds.of(job) == InputKind.TEXT
-        && path.matches(".*/_temporary-.*/part-.-\\d+\\.(csv|jsonl).*")) {
+        && path.matches(".*/_temporary-.*/part-.-\\d+[.\\w]*\\.(csv|jsonl).*")) {
       throw new InvalidJobException(
           "a step of the chain would read the table "
               + path
@@ -173,9 +171,12 @@ public final class TableInput {
     if (isJsonArray(job, head)) {
       return new TextRows.Json(readers.jsonArray(head), bad);
     }
-    return begins(JSON, job, head)
-        ? new TextRows.Json(readers.jsonLines(), bad)
-        : new TextRows.Csv(readers.csv(), job);
+    if (begins(JSON, job, head)) {
+      return new TextRows.Json(readers.jsonLines(), bad);
+    }
+    return WrittenParts.isText(piece.split().path(), new Parameters(job.parameters()))
+        ? readers.pairs()
+        : new TextRows.Csv(readers.csv(), job, piece.split().path(), bad);
   }
 
   /** The rows of a whole file, outside any task. */
@@ -203,11 +204,6 @@ public final class TableInput {
             ? MapInput.unpacked(job, path, Packing.unpack(job, split, head, in))
             : new InputPiece(split, head, in),
         bad);
-  }
-
-  /** Whether the job reads or writes a table. */
-  public static boolean readsOrWritesTable(JobSpec job) {
-    return OutputPacking.isForTable(job) || readsTable(job);
   }
 
   /** Whether any input is a table. The tasks of the job's other inputs get the same answer. */

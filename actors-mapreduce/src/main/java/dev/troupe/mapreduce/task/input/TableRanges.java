@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The ranges of a Parquet or Avro file that a map task needs, and the replicas on its node that
@@ -22,7 +21,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param replicas by the numbers of their chunks
  */
-@InternalApi
 public record TableRanges(
     List<Range> ranges, long chunkBytes, Map<Integer, LocalReplica> replicas) {
 

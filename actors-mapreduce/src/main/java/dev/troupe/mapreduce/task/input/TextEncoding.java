@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.FormerRules;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
@@ -18,15 +17,9 @@ import java.util.Map;
  * @param lineReturn the bytes of a carriage return
  * @param markLength bytes of the byte-order mark at the beginning of the file
  * @param replaces whether bytes that are no text become U+FFFD, or make their line a bad record
- * @param loneReturnEnds whether a CR without an LF behind it ends a line; see {@link FormerRules}
  */
 record TextEncoding(
-    Charset charset,
-    byte[] lineFeed,
-    byte[] lineReturn,
-    int markLength,
-    boolean replaces,
-    boolean loneReturnEnds) {
+    Charset charset, byte[] lineFeed, byte[] lineReturn, int markLength, boolean replaces) {
 
   private record Mark(Charset charset, byte[] bytes) {
     static Mark of(Charset charset) {
@@ -106,8 +99,7 @@ record TextEncoding(
         lineFeed,
         "\r".getBytes(charset),
         markLength,
-        InputParameters.replacesMalformed(parameters),
-        !FormerRules.holdFor(parameters));
+        InputParameters.replacesMalformed(parameters));
   }
 
   /** Ends a sentence about bytes that cannot be decoded. */

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
-import dev.troupe.mapreduce.task.packing.BinaryCheck;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.ByteArrayInputStream;
@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Makes the readers of the kinds that are made of lines: text, CSV and JSON Lines. */
 final class TextReaders {
@@ -30,7 +31,7 @@ final class TextReaders {
     this.job = job;
     this.piece = RecordLines.isHead(piece.head()) ? new RecordLines(job).asText(piece) : piece;
     this.bad = bad;
-    parameters = new Parameters(job.parameters());
+    parameters = WrittenParts.parameters(piece.split().path(), new Parameters(job.parameters()));
     maxRecord = InputParameters.maxRecord(parameters);
   }
 
@@ -41,10 +42,12 @@ final class TextReaders {
 
   private LineReader lines(InputPiece from, BadInput counting) {
     TextEncoding encoding = TextEncoding.of(from.head(), parameters);
-    if (BinaryCheck.isBinary(from.head(), encoding.charset())) {
-      counting.markBinary();
-    }
-    return new LineReader(from.in(), from.split(), encoding, maxRecord, counting);
+    boolean takesBinary =
+        InputParameters.takesBinary(parameters) || WrittenParts.isPart(from.split().path());
+    LineReader lines =
+        new LineReader(from.in(), from.split(), encoding, maxRecord, counting, takesBinary);
+    lines.refuseBinary(from.head());
+    return lines;
   }
 
   /** Short keys and values may pass for UTF-8, and any do if bad bytes are replaced. */
@@ -66,12 +69,33 @@ final class TextReaders {
   }
 
   JsonLinesReader jsonLines() {
-    return new JsonLinesReader(lines(), bad);
+    return new JsonLinesReader(lines(), json(), bad);
   }
 
   /** The split that begins with the file has all of it. */
   JsonArrayReader jsonArray(byte[] head) throws IOException {
-    return new JsonArrayReader(piece.in(), TextEncoding.of(head, parameters), maxRecord, bad);
+    return new JsonArrayReader(
+        piece.in(), TextEncoding.of(head, parameters), maxRecord, json(), bad);
+  }
+
+  private Function<String, JsonValue> json() {
+    return InputParameters.takesLastField(parameters)
+        ? JsonValue::parse
+        : JsonValue::parseUnambiguous;
+  }
+
+  PairRows pairs() {
+    refusePairs(piece.head());
+    return new PairRows(
+        lines(InputKinds.readsFromStart(job, piece.head()) ? fromStart() : piece, bad),
+        components().orElseThrow());
+  }
+
+  /** The whole file for its first split, and nothing for the others. */
+  private InputPiece fromStart() {
+    Split split = piece.split();
+    long length = split.start() == 0 ? split.fileLength() : 0;
+    return new InputPiece(FileList.whole(split.path(), length), piece.head(), piece.in());
   }
 
   CsvRowReader csv() {
@@ -79,11 +103,8 @@ final class TextReaders {
     Split split = piece.split();
     refusePairs(piece.head());
     if (InputKinds.readsFromStart(job, piece.head())) {
-      long length = split.start() == 0 ? split.fileLength() : 0;
-      InputPiece all =
-          new InputPiece(FileList.whole(split.path(), length), piece.head(), piece.in());
       return new CsvRowReader(
-          lines(all, bad), Optional.empty(), options, components(), maxRecord, bad);
+          lines(fromStart(), bad), Optional.empty(), options, components(), maxRecord, bad);
     }
     boolean hasAll = split.length() == split.fileLength();
     Optional<CsvRowReader.Layout> layout = hasAll ? Optional.empty() : layoutInHead(options);

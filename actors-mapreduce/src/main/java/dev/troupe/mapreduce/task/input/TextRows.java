@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.task.input;
 
-import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.TableParameters;
@@ -17,7 +17,7 @@ abstract class TextRows implements Rows {
   private List<Column> columns = List.of();
   Object[] values;
 
-  private TextRows(RecordReader<Long, ?> reader) {
+  TextRows(RecordReader<Long, ?> reader) {
     this.reader = reader;
   }
 
@@ -62,12 +62,19 @@ abstract class TextRows implements Rows {
     private final List<String> missing;
 
     private final boolean onlyColumns;
+    private final Parameters parameters;
+    private CsvFields fields;
     private boolean hadRow;
     private boolean headerAlone;
 
-    Csv(CsvRowReader csv, JobSpec job) {
+    /** Null if the user has named the missing values, or Troupe has written the file. */
+    private final BadInput ofDump;
+
+    Csv(CsvRowReader csv, JobSpec job, String path, BadInput bad) {
       super(csv);
+      ofDump = job.parameters().containsKey("csv.null") || WrittenParts.isPart(path) ? null : bad;
       this.csv = csv;
+      parameters = new Parameters(job.parameters());
       components = TableParameters.components(job).orElse(List.of());
       missing = TableParameters.names(job.parameters().getOrDefault("csv.null", ""));
       onlyColumns = TableParameters.wantsOnlyColumns(job);
@@ -85,14 +92,20 @@ abstract class TextRows implements Rows {
         headerAlone = first && onlyColumns && values.length > 0;
         return headerAlone;
       }
-      CsvRow row = csv.value();
-      values = row.fields().toArray();
+      if (first) {
+        fields = csv.fields(parameters);
+      }
+      values = fields.values(csv.value());
       if (values.length != columns().size()) {
         nameColumns();
       }
       for (int i = 0; i < values.length; i++) {
-        if (missing.contains(row.get(i))) {
+        if (missing.contains(values[i] == Quoted.EMPTY ? "" : values[i])) {
           values[i] = null;
+        } else if (ofDump != null && "\\N".equals(values[i])) {
+          throw ofDump.failure(
+              where(),
+              "PostgreSQL, MySQL and Hive write \\N for a missing value; -D csv.null='\\N' reads it so, and -D csv.null= as text");
         }
       }
       return true;

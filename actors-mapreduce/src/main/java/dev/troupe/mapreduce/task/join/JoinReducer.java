@@ -9,10 +9,8 @@ import dev.troupe.mapreduce.task.join.JoinTypes.RightRow;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Calls the user's {@link Join} with each key's rows of both tables. */
-@InternalApi
 public final class JoinReducer<O> implements Reducer<Object, Object, O, Nothing> {
   private final Join<Object, Object, O> join;
   private Join.Output<O> out;

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The records of a join, and the codecs of its shuffle. */
-@InternalApi
 public final class JoinTypes {
   /** The parameter with the user's class. */
   public static final String CLASS = "job.join.class";

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A child JVM and all programs that it starts, under the limits of one attempt. */
-@InternalApi
 public final class Container {
 
   static final Path SHELL = Path.of("/bin/sh");

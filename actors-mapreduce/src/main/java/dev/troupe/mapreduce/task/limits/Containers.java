@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * A worker's containers, and the watch over them. The watch has its own thread while there are any,
  * since a busy dispatcher would come too late. Safe for all threads.
  */
-@InternalApi
 public final class Containers {
   private static final Logger LOG = LoggerFactory.getLogger(Containers.class);
   private static final Duration WHILE_IDLE = Duration.ofSeconds(1);

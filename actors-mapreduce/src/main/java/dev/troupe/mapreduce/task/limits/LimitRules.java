@@ -177,7 +177,7 @@ final class LimitRules {
     return lasting("the task uses %s, and %s".formatted(resource.text(use.of(resource)), why));
   }
 
-  /** Coordinators of all releases end the job at once for this kind. */
+  /** A coordinator ends the job at once for this kind. */
   private static Fault lasting(String text) {
     return Fault.of(Fault.Kind.BAD_JOB, text);
   }

@@ -4,13 +4,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys of {@code troupe.mapreduce.task.limits}, which {@code reference.conf} explains. An empty
  * limit follows the machine.
  */
-@InternalApi
 public record LimitSettings(
     OptionalLong memory,
     OptionalLong memoryOfAll,
@@ -28,7 +26,6 @@ public record LimitSettings(
       new LimitSettings(AUTO, AUTO, AUTO, AUTO, 5, CgroupUse.OFF);
 
   /** When the node makes cgroups below its own. */
-  @InternalApi
   public enum CgroupUse {
     AUTO,
     ON,

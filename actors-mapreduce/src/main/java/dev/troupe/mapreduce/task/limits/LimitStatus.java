@@ -1,14 +1,11 @@
 package dev.troupe.mapreduce.task.limits;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * The limits of a node's tasks, as its status shows them.
  *
  * @param enforcedBy "cgroups", or what the node has in their place
  * @param whyNoCgroups empty if it has them
  */
-@InternalApi
 public record LimitStatus(
     String enforcedBy,
     String whyNoCgroups,

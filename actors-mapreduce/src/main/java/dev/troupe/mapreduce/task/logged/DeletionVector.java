@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.task.logged;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * The rows of a data file that its table has deleted without rewriting the file.
  *
@@ -11,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param rows how many are deleted
  * @param bitmap in Base64; empty until it is {@linkplain LogReader#load loaded}
  */
-@InternalApi
 public record DeletionVector(String file, long offset, int bytes, long rows, String bitmap) {
   public DeletionVector withBitmap(String loaded) {
     return new DeletionVector(file, offset, bytes, rows, loaded);

@@ -9,14 +9,11 @@ import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongPredicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads Delta Lake's log, as a service that the module {@code actors-mapreduce-delta} provides. */
-@InternalApi
 public interface LogReader {
 
   /** One version of a table. */
-  @InternalApi
   record Version(long number, TableShape shape, ColumnMapping mapping, List<DataFile> files) {}
 
   /**
@@ -24,7 +21,6 @@ public interface LogReader {
    *
    * @param partition plain values by their columns; null for a missing one
    */
-  @InternalApi
   record DataFile(
       String path, long length, Map<String, Object> partition, Optional<DeletionVector> deleted) {}
 

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The file system from which a table and its log are read. */
-@InternalApi
 public interface LogSource {
 
   /** The files that these paths stand for, whatever a log says of them. */

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.task.table.ColumnMapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The log's word on one data file.
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param columns the table's, of which the file may lack some
  * @param partition plain values that all rows have, by their columns; null for a missing one
  */
-@InternalApi
 public record LoggedFile(
     String table,
     List<Column> columns,
@@ -26,8 +24,8 @@ public record LoggedFile(
     return new LoggedFile(table, columns, partition, mapping, Optional.of(loaded));
   }
 
-  /** Whether a task of release 0.5 would take other rows from it than the table has. */
-  boolean needsNewTasks() {
+  /** Whether it has a mapping or deleted rows. */
+  boolean isExtended() {
     return !mapping.isNone() || deleted.isPresent();
   }
 

@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Carries each {@link LoggedFile} of an input to its task, in a side file. A task finds its files
@@ -33,13 +31,12 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * <pre>
  * side file:  count 4 | offset 4 of each entry, by path | tables and entries
- * table:      text: JSON of its folder and columns, and of its mapping if it needs new tasks
+ * table:      text: JSON of its folder and columns, and of its mapping if it is extended
  * entry:      text: path | offset 4 of its table | text: JSON of its partition values
- *             | if its table needs new tasks, text: its bitmap in Base64, or - if it has none
+ *             | if its table is extended, text: its bitmap in Base64, or - if it has none
  * text:       length 4 | UTF-8
  * </pre>
  */
-@InternalApi
 public final class LoggedFiles {
 
   /** The parameter with the side file's name, or with a local file's absolute path. */
@@ -57,21 +54,14 @@ public final class LoggedFiles {
   /** Each order of a task has the parameters. */
   private static final int LONGEST_MAPPING = 64 << 10;
 
-  /**
-   * Stands where a task of release 0.5 expects a column's kind, which fails it with these words.
-   */
-  private static final String NEEDS_NEW_TASKS = "(" + JobFormat.TABLES_NEED_UPGRADE + ")";
+  /** Stands in place of a column's kind, so it is anything but {@code RECORD}. */
+  private static final String EXTENDED = "extended";
 
   private static final String NO_BITMAP = "-";
 
   private static final Scalars TEXT = new Scalars(new Parameters(Map.of()), Rows.Syntax.JSON);
 
   private LoggedFiles() {}
-
-  /** Whether any input of the planned job has such files. */
-  public static boolean areIn(JobSpec job) {
-    return job.parameters().keySet().stream().anyMatch(name -> name.endsWith(PARAMETER));
-  }
 
   /** The parameters that the job of one input needs besides the side file's name. */
   public static Map<String, String> parameters(SortedMap<String, LoggedFile> files) {
@@ -84,9 +74,6 @@ public final class LoggedFiles {
             .toList();
     if (!partitions.isEmpty()) {
       parameters.put(PARTITIONS, PlainText.json(partitions));
-    }
-    if (files.values().stream().anyMatch(LoggedFile::needsNewTasks)) {
-      parameters.put(JobFormat.NEEDS_TABLES, "true");
     }
     if (files.values().stream().anyMatch(file -> !file.mapping().isNone())) {
       LoggedFile first = files.get(files.firstKey());
@@ -135,7 +122,7 @@ public final class LoggedFiles {
         (path, file) -> {
           int table =
               tables.computeIfAbsent(
-                  List.of(file.table(), file.columns(), file.mapping(), file.needsNewTasks()),
+                  List.of(file.table(), file.columns(), file.mapping(), file.isExtended()),
                   unused -> index.capacity() + putText(rest, tableAsJson(file)));
           index.putInt(index.capacity() + putText(rest, path));
           rest.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(table).array());
@@ -144,7 +131,7 @@ public final class LoggedFiles {
               .forEach(
                   (name, value) -> values.put(name, value == null ? null : PlainText.of(value)));
           putText(rest, PlainText.json(values));
-          if (file.needsNewTasks()) {
+          if (file.isExtended()) {
             putText(rest, file.deleted().map(DeletionVector::bitmap).orElse(NO_BITMAP));
           }
         });
@@ -157,9 +144,7 @@ public final class LoggedFiles {
   private static String tableAsJson(LoggedFile file) {
     List<Object> table = Column.of(file.table(), Column.Kind.RECORD, file.columns()).toPlain();
     return PlainText.json(
-        file.needsNewTasks()
-            ? List.of("", NEEDS_NEW_TASKS, table, file.mapping().toPlain())
-            : table);
+        file.isExtended() ? List.of("", EXTENDED, table, file.mapping().toPlain()) : table);
   }
 
   /** Returns where the text begins. */
@@ -219,10 +204,10 @@ public final class LoggedFiles {
     long rest = in.getFilePointer();
     in.seek(offset);
     JsonValue json = JsonValue.parse(text(in));
-    boolean isNew = !json.get(1).asString().equals(Column.Kind.RECORD.name());
-    Column table = Column.parse(isNew ? json.get(2) : json);
+    boolean extended = !json.get(1).asString().equals(Column.Kind.RECORD.name());
+    Column table = Column.parse(extended ? json.get(2) : json);
     in.seek(rest);
-    String bitmap = isNew ? text(in) : NO_BITMAP;
+    String bitmap = extended ? text(in) : NO_BITMAP;
     Map<String, Object> partition = new HashMap<>();
     for (Column column : table.children()) {
       JsonValue text = texts.get(column.name());
@@ -235,7 +220,7 @@ public final class LoggedFiles {
         table.name(),
         table.children(),
         partition,
-        isNew ? ColumnMapping.parse(json.get(3)) : ColumnMapping.NONE,
+        extended ? ColumnMapping.parse(json.get(3)) : ColumnMapping.NONE,
         bitmap.equals(NO_BITMAP)
             ? Optional.empty()
             : Optional.of(new DeletionVector("", 0, 0, 0, bitmap)));

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import java.util.HashMap;
@@ -19,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The files that a job's inputs stand for, of a table of Delta Lake those of one version.
@@ -27,7 +27,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param logged those files of the listing that a log has named, by path
  * @param tables the columns of each such table, by its folder
  */
-@InternalApi
 public record LoggedInput(
     InputListing listing,
     SortedMap<String, LoggedFile> logged,
@@ -58,7 +57,11 @@ public record LoggedInput(
   public static CompletionStage<LoggedInput> of(LogSource source, JobSpec job) {
     return listed(source, job.inputs(), job.parameters())
         .thenCompose(
-            input -> input.readBy(job).restricted(source, job.parameters().get(ONLY_FILES)))
+            input ->
+                input
+                    .checked(source, job)
+                    .readBy(job)
+                    .restricted(source, job.parameters().get(ONLY_FILES)))
         .thenCompose(input -> input.loaded(source));
   }
 
@@ -156,6 +159,16 @@ public record LoggedInput(
               }
               return new LoggedInput(listing, all, tables);
             });
+  }
+
+  private LoggedInput checked(LogSource source, JobSpec job) {
+    ListingRules.checkComplete(listing, job.parameters());
+    // Two versions of a table share files, and each has their rows.
+    if (tables.isEmpty() || job.inputs().stream().noneMatch(input -> input.contains("@v"))) {
+      ListingRules.checkOnce(
+          listing.files().stream().map(file -> source.absolute(file.path())), job.parameters());
+    }
+    return this;
   }
 
   private LoggedInput readBy(JobSpec job) {

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.batch.ColumnVector;
 import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
@@ -14,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A data file's rows with its table's columns: partition values come from the log, a column that
  * was added later is null, and one that was widened later has its present type. Deleted rows are
  * left out.
  */
-@InternalApi
 public final class LoggedRows implements Rows, RowBatch {
 
   /** Early writers have stored instants without saying that they are in UTC. */
@@ -95,6 +94,11 @@ public final class LoggedRows implements Rows, RowBatch {
       }
     }
     return false;
+  }
+
+  @Override
+  public WrittenScales scales() {
+    return rows.scales();
   }
 
   @Override

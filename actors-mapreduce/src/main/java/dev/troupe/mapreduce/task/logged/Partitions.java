@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Chooses a table's files by folders such as {@code day=1}. It compares values and not names, as
  * writers spell the same partition differently.
  */
-@InternalApi
 public final class Partitions {
 
   private static final Scalars NAMES =

@@ -7,10 +7,8 @@ import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.table.RandomInput;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A file that is read from its source piece by piece, in the calling thread. */
-@InternalApi
 public record SourceFile(LogSource source, String path, long length, long fileId)
     implements RandomInput {
   private static final int PIECE = 1 << 20;

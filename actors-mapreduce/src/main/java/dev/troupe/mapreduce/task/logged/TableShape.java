@@ -4,14 +4,12 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnLists;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns of a table with a log.
  *
  * @param columns all of them, with those of {@code partitionedBy}
  */
-@InternalApi
 public record TableShape(List<Column> columns, List<String> partitionedBy) {
 
   /** The columns as JSON, and then each partition's name. */

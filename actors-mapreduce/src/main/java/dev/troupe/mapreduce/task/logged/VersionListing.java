@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.files.Doubt;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.LoggedTable;
@@ -222,7 +223,13 @@ final class VersionListing {
     // A table's log and checksums are hidden by design, and no news.
     long hidden = files.isEmpty() ? 0 : Math.max(0, found.hidden() - tables.size());
     files.addAll(current);
-    return new InputListing(files, hidden, files.isEmpty() ? List.of(path) : List.of());
+    // The log says what a table has, whatever else lies in its folder.
+    List<Doubt> doubts =
+        found.doubts().stream()
+            .filter(doubt -> !liesIn(tables, source.absolute(doubt.path())))
+            .toList();
+    return new InputListing(
+        files, hidden, files.isEmpty() ? List.of(path) : List.of(), List.of(), 0, doubts);
   }
 
   private static boolean liesIn(List<LoggedTable> tables, String folder) {

@@ -9,13 +9,11 @@ import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.SiblingPartitions;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides which parts stay out of an output. Where the types come from the values, a part without
  * rows has none: readers then take the other parts' numbers for text, or refuse the table.
  */
-@InternalApi
 public final class EmptyParts {
 
   private EmptyParts() {}

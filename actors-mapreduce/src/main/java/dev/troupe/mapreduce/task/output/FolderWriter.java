@@ -34,13 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes a task's rows to folders such as {@code day=2026-12-01}, one file in each. It sorts the
  * rows by folder first, so only one file is open, and memory does not grow with their number.
  */
-@InternalApi
 public final class FolderWriter implements RowWriter {
   /**
    * Names the folder of each local file, whose own name is its line's number. So local names need

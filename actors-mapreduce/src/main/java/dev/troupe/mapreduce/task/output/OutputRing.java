@@ -13,7 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A ring buffer in a file, through which a reduce task hands its output to its worker piece by
@@ -29,7 +28,6 @@ import org.apache.pekko.annotation.InternalApi;
  * byte, and is written and read by itself, so nobody sees half of it. Beyond the file's end all is
  * free.
  */
-@InternalApi
 public record OutputRing(Path path) {
 
   static final int SLOTS = 8;

@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.nio.file.Path;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes emitted pairs to a file of the output. */
 public interface PairWriter<K, V> extends AutoCloseable {
@@ -28,20 +27,26 @@ public interface PairWriter<K, V> extends AutoCloseable {
         new OutputFile(() -> new AlignedOutput(file), OutputPacking.NONE),
         keys,
         values,
-        maxRecord);
+        maxRecord,
+        true);
   }
 
   /** The same, packed as the job asks. {@link #length()} counts the bytes before packing. */
-  @InternalApi
   static <K, V> PairWriter<K, V> of(
       JobSpec job, Target target, Codec<K> keys, Codec<V> values, int maxRecord) {
-    return of(job.output(), new OutputFile(target, OutputPacking.of(job)), keys, values, maxRecord);
+    return of(
+        job.output(),
+        new OutputFile(target, OutputPacking.of(job)),
+        keys,
+        values,
+        maxRecord,
+        TextWriter.isRaw(job));
   }
 
   private static <K, V> PairWriter<K, V> of(
-      OutputKind kind, OutputFile out, Codec<K> keys, Codec<V> values, int maxRecord) {
+      OutputKind kind, OutputFile out, Codec<K> keys, Codec<V> values, int maxRecord, boolean raw) {
     return switch (kind) {
-      case TEXT -> new TextWriter<>(out, keys, values, maxRecord);
+      case TEXT -> new TextWriter<>(out, keys, values, maxRecord, raw);
       case PAIRS -> new PagesWriter<>(out, keys, values, maxRecord);
       case PARQUET, CSV, JSON_LINES, DELTA ->
           throw new IllegalArgumentException(

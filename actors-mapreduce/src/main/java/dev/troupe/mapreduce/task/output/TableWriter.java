@@ -25,13 +25,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes emitted pairs as the rows of a table: to one file, or to a folder for each value of some
  * columns.
  */
-@InternalApi
 public final class TableWriter implements PairWriter<Object, Object> {
   private final JobSpec job;
   private final OutputColumns columns;
@@ -84,7 +82,10 @@ public final class TableWriter implements PairWriter<Object, Object> {
           parquet(target, IntStream.of(kept).mapToObj(inFile::get).toList()));
     }
     return new TextRowWriter(
-        kind, ColumnNames.of(inFile), new Counted(OutputPacking.of(job).around(target.open())));
+        kind,
+        inFile,
+        new Parameters(job.parameters()),
+        new Counted(OutputPacking.of(job).around(target.open())));
   }
 
   private RowWriter parquet(Target target, List<Column> inFile) throws IOException {

@@ -2,10 +2,8 @@ package dev.troupe.mapreduce.task.packing;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A stream that only needs to say how it fills an array. */
-@InternalApi
 public abstract class ArrayInput extends InputStream {
 
   private final byte[] one = new byte[1];

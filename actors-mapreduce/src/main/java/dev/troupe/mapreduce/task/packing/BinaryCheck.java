@@ -1,24 +1,27 @@
 package dev.troupe.mapreduce.task.packing;
 
 import java.nio.charset.Charset;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells binary data of any format from text, by its control characters. */
-@InternalApi
 public final class BinaryCheck {
   /** Random bytes have one in 17. */
   private static final int CHARACTERS_PER_CONTROL = 64;
 
+  private static final int CHARACTERS_PER_ZERO = 8;
+
   private BinaryCheck() {}
 
-  /** Whether a file that begins so is no text in this character set. */
+  /** Whether a file that begins so is no text in this character set. A stray zero may be text. */
   public static boolean isBinary(byte[] head, Charset charset) {
     String text = new String(head, 0, Math.min(head.length, PackedFormat.HEAD), charset);
     int controls = 0;
+    int zeros = 0;
     for (int i = 0; i < text.length(); i++) {
       controls += isUnusual(text.charAt(i)) ? 1 : 0;
+      zeros += text.charAt(i) == 0 ? 1 : 0;
     }
-    return text.indexOf(0) >= 0 || controls > 1 + text.length() / CHARACTERS_PER_CONTROL;
+    return controls > 1 + text.length() / CHARACTERS_PER_CONTROL
+        || zeros > 1 + text.length() / CHARACTERS_PER_ZERO;
   }
 
   /** Text has Hive's separators (1 to 3), ASCII's own, and what steers a terminal. */

@@ -5,12 +5,10 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells the format of the table that a job writes, which also decides how its files are packed. */
-@InternalApi
 public final class OutputKinds {
-  /** Has the kind of output. A job's description says {@code TEXT}, which older nodes can parse. */
+  /** Has the kind of output. A job's description then says {@code TEXT}. */
   public static final String KIND = "output.kind";
 
   private static final String DELTA = "delta";
@@ -32,7 +30,9 @@ public final class OutputKinds {
     };
   }
 
-  /** Likewise. In a job that an earlier release has described, the parameter is the user's own. */
+  /**
+   * Likewise. In a job that is not described as one for a table, the parameter is the user's own.
+   */
   public static Optional<OutputKind> table(JobSpec job) {
     return OutputPacking.isForTable(job)
         ? table(new Parameters(job.parameters()))

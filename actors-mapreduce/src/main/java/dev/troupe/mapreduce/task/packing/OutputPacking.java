@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.packing;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.migration.ValueMarks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,10 +11,8 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** How a job's output files are compressed: as the tool of the same name would do it. */
-@InternalApi
 public enum OutputPacking {
   NONE(""),
   GZIP(".gz"),
@@ -23,10 +22,10 @@ public enum OutputPacking {
 
   private static final String PARAMETER = "output.compression";
 
-  /**
-   * Ends the parameter of a job that writes a table. An older worker refuses it, and so writes no
-   * text instead.
-   */
+  /** The compression that a table of Delta Lake asks of its writers. */
+  public static final String OF_TABLE = "job.output.codec";
+
+  /** Ends the parameter of a job that writes a table. Stored jobs have these very words. */
   private static final String FOR_TABLE = " for a table, which needs a newer version of Troupe";
 
   private static final String SNAPPY = "snappy";
@@ -43,16 +42,19 @@ public enum OutputPacking {
         kind == OutputKind.PARQUET
             ? parameters.choice(PARAMETER, SNAPPY, "zstd", "gzip", "lz4", "none")
             : parameters.get(PARAMETER, "none");
-    return Map.of(PARAMETER, name + FOR_TABLE);
+    return Map.of(PARAMETER, ValueMarks.ofCompression(name, parameters) + FOR_TABLE);
   }
 
   public static boolean isForTable(JobSpec job) {
     return job.parameters().getOrDefault(PARAMETER, "").endsWith(FOR_TABLE);
   }
 
-  /** The compression as the user has named it. */
+  /** The compression as the table or else the user has named it. */
   public static String nameIn(JobSpec job) {
-    return job.parameters().getOrDefault(PARAMETER, "none").replace(FOR_TABLE, "");
+    String own = job.parameters().getOrDefault(PARAMETER, "none").replace(FOR_TABLE, "");
+    return isForTable(job) && OutputKinds.isDelta(job.parameters())
+        ? job.parameters().getOrDefault(OF_TABLE, own)
+        : ValueMarks.without(own);
   }
 
   /** What the job asks for; throws an {@link IllegalArgumentException} for an unknown name. */
@@ -74,7 +76,7 @@ public enum OutputPacking {
       String format =
           switch (OutputKinds.table(job).orElse(OutputKind.TEXT)) {
             case PARQUET, DELTA -> ".parquet";
-            case CSV -> ".csv";
+            case CSV -> CsvForm.of(new Parameters(job.parameters())).inName() + ".csv";
             case JSON_LINES -> ".jsonl";
             case TEXT, PAIRS -> "";
           };

@@ -11,13 +11,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The compressed formats, archives and containers that are known by a file's first bytes. Where a
  * format's mark is also the beginning of some text, more than the mark must fit.
  */
-@InternalApi
 public enum PackedFormat {
   GZIP("gzip"),
   ZSTD("zstd"),

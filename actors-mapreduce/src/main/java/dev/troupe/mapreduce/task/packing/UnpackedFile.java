@@ -6,10 +6,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The content of a packed file, up to a limit. Each error is a fault that names the file. */
-@InternalApi
 public final class UnpackedFile extends ArrayInput {
 
   /** The most bytes that one file may unpack to. */

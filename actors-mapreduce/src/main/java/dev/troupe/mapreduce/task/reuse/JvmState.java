@@ -1,9 +1,13 @@
 package dev.troupe.mapreduce.task.reuse;
 
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.net.URLConnection;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -11,14 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
-import org.apache.pekko.annotation.InternalApi;
+import java.util.TreeSet;
 
 /**
  * The settings and threads that a JVM had before its first job. A job can change these through the
  * classes that {@link ClassRules} lets pass. Nothing is put back, since a class of the JDK may have
  * read the changed value, and keeps it.
  */
-@InternalApi
 public final class JvmState {
 
   /** Troupe's classes and their compiled code take about 60 MiB, and its buffers 10. */
@@ -31,6 +34,7 @@ public final class JvmState {
   private final String zone = System.getProperty("user.timezone");
   private final Map<String, Object> settings = settings();
   private Set<Thread> threads = Set.of();
+  private Set<String> descriptors = Set.of();
 
   private JvmState() {}
 
@@ -42,10 +46,12 @@ public final class JvmState {
   }
 
   /**
-   * Notes the threads before a job. A built-in job may have left some, which run no user's code.
+   * Notes the threads and open files before a job. A built-in job may have left some, which run no
+   * user's code.
    */
   public void beforeJob() {
     threads = Thread.getAllStackTraces().keySet();
+    descriptors = descriptors();
   }
 
   private static Map<String, Object> settings() {
@@ -57,6 +63,8 @@ public final class JvmState {
             Locale.getDefault(Locale.Category.DISPLAY)),
         "standard streams",
         Arrays.asList(System.in, System.out, System.err),
+        "standard streams' descriptors",
+        List.of(FileDescriptor.in.valid(), FileDescriptor.out.valid(), FileDescriptor.err.valid()),
         "handler of uncaught exceptions",
         Optional.ofNullable(Thread.getDefaultUncaughtExceptionHandler()));
   }
@@ -86,6 +94,31 @@ public final class JvmState {
         .filter(thread -> !threads.contains(thread))
         .map(thread -> "the thread " + thread.getName())
         .findFirst();
+  }
+
+  /** Names a file that the job has left open. The collector closes only some kinds. */
+  Optional<String> openFile() {
+    return descriptors().stream()
+        .filter(open -> !descriptors.contains(open))
+        .map(open -> "the open file " + open)
+        .findFirst();
+  }
+
+  /** Leaves out what the JVM opens at its first need and keeps. Only Linux has the list. */
+  private static Set<String> descriptors() {
+    Set<String> open = new TreeSet<>();
+    File[] links = new File("/proc/self/fd").listFiles();
+    for (File link : links == null ? new File[0] : links) {
+      try {
+        String file = Files.readSymbolicLink(link.toPath()).toString();
+        if (!file.matches(".*\\.jar|/dev/u?random")) {
+          open.add(file + " (" + link.getName() + ")");
+        }
+      } catch (IOException closedMeanwhile) {
+        // As is the descriptor that has listed them.
+      }
+    }
+    return open;
   }
 
   /** After a collection: names memory that jobs have added up, such as interned strings. */

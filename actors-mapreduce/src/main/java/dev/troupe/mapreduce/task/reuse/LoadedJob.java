@@ -10,13 +10,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The class loader and the thread of one job or pipeline. The thread is the job's own, so that its
  * thread-local variables end with the job.
  */
-@InternalApi
 public final class LoadedJob {
 
   private final ClassLoader loader;

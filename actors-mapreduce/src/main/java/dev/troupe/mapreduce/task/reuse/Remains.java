@@ -7,13 +7,11 @@ import java.lang.reflect.Proxy;
 import java.lang.runtime.ObjectMethods;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An unloaded job, until the collector has taken its class loader. Once it has, no object of the
  * job's classes is left: not in a static field, a shutdown hook, a handler or a cache.
  */
-@InternalApi
 public final class Remains {
 
   public static final Remains NONE = new Remains(Optional.empty(), null);
@@ -42,7 +40,7 @@ public final class Remains {
       Thread.sleep(pause);
       System.gc();
       if (loader.refersTo(null)) {
-        return before.change().or(JvmState::growth);
+        return before.change().or(before::openFile).or(JvmState::growth);
       }
     }
     return Optional.of("objects of its classes, such as a shutdown hook");

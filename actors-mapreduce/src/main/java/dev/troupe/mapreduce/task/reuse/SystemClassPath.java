@@ -16,14 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Lets a job find its files with {@code ClassLoader.getSystemResource}. The system class loader
  * never lets go of a jar, so it gets the job's only when somebody asks it for a file of that jar.
  * An empty last entry of its class path hears the question, and the search goes on in the jar.
  */
-@InternalApi
 public final class SystemClassPath {
 
   private static final String PROPERTY = "java.class.path";

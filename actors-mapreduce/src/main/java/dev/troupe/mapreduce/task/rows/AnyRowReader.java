@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Gives all columns of a file and its folders, as an {@link AnyRow} or as JSON. */
 final class AnyRowReader extends RowReader {
@@ -27,6 +28,8 @@ final class AnyRowReader extends RowReader {
   /** Has only the folders' values. */
   private AnyRow template;
 
+  private List<UnaryOperator<Object>> scales;
+
   AnyRowReader(Type type, Rows rows, String path, Parameters parameters, BadInput bad) {
     super(rows, path, parameters, bad);
     this.type = type;
@@ -34,6 +37,7 @@ final class AnyRowReader extends RowReader {
 
   @Override
   void bind(List<Column> inFile, Scalars ofFile) {
+    scales = inFile.stream().map(rows.scales()::restoring).toList();
     List<Column> columns = new ArrayList<>(inFile);
     List<Scalars> sources = new ArrayList<>(Collections.nCopies(inFile.size(), ofFile));
     List<Object> values = new ArrayList<>(Collections.nCopies(inFile.size(), null));
@@ -80,7 +84,9 @@ final class AnyRowReader extends RowReader {
   @Override
   Object make(Object[] values) {
     AnyRow row = new AnyRow(template.columns(), template.sources(), template.values().clone());
-    System.arraycopy(values, 0, row.values(), 0, values.length);
+    for (int i = 0; i < values.length; i++) {
+      row.values()[i] = scales.get(i).apply(values[i]);
+    }
     if (type == AnyRow.class) {
       return row;
     }

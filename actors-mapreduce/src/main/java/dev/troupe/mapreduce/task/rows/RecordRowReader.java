@@ -15,10 +15,13 @@ import dev.troupe.mapreduce.task.table.Scalars;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Fills a user's record from the columns that have its components' names. */
@@ -38,6 +41,9 @@ final class RecordRowReader extends RowReader {
 
   /** The components for which no row has had a column so far. */
   private final Set<String> unseen;
+
+  /** By component: gives a decimal that is read as a string the digits that it was written with. */
+  private final Map<Integer, UnaryOperator<Object>> scales = new HashMap<>();
 
   /** Null before the first row, and for a file that has no batches. */
   private RecordBatch records;
@@ -73,11 +79,14 @@ final class RecordRowReader extends RowReader {
         if (rows.isConstant(sources[i])) {
           constants[i] = conversion.field(rows.value()[sources[i]], fields.get(i));
           sources[i] = -1;
+        } else if (fields.get(i).kind() == Column.Kind.STRING
+            && columns.get(sources[i]).isUsualDecimal()) {
+          scales.put(i, rows.scales().restoring(columns.get(sources[i])));
         }
       }
     }
     RowBatch batch = rows.batch();
-    if (batch != null) {
+    if (batch != null && scales.isEmpty()) {
       records = new RecordBatch(batch, type, components(batch, columns), filter, sieve);
       records.begin(batch.index() + 1);
     }
@@ -163,6 +172,9 @@ final class RecordRowReader extends RowReader {
         row[i] = constants[i];
       } else {
         Object value = values[sources[i]];
+        if (!scales.isEmpty() && scales.containsKey(i)) {
+          value = scales.get(i).apply(value);
+        }
         row[i] =
             value != null && value.getClass() == ready[i]
                 ? value

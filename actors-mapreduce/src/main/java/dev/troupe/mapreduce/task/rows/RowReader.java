@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.batch.KeySieve;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.input.WrittenParts;
 import dev.troupe.mapreduce.task.logged.LoggedFile;
 import dev.troupe.mapreduce.task.logged.LoggedRows;
 import dev.troupe.mapreduce.task.table.BadValue;
@@ -20,10 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a mapper's values of a file's rows. It names the file and row of what does not fit. */
-@InternalApi
 public abstract class RowReader implements RecordReader<Long, Object> {
   final Rows rows;
   final BadInput bad;
@@ -33,12 +32,14 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   /** Null if there is none. */
   KeySieve sieve;
 
+  private final String path;
   private final Parameters parameters;
   private Scalars scalars;
   private List<Column> bound;
 
   RowReader(Rows rows, String path, Parameters parameters, BadInput bad) {
     this.rows = rows;
+    this.path = path;
     this.parameters = parameters;
     this.bad = bad;
     folders = FolderColumns.of(path);
@@ -124,12 +125,14 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   private boolean isEmptyCsvRow() {
     return rows.syntax().isCsv()
         && Stream.of(rows.value())
-            .allMatch(field -> field instanceof String text && text.isBlank());
+            .allMatch(
+                field ->
+                    field == Rows.Quoted.EMPTY || (field instanceof String text && text.isBlank()));
   }
 
   private void rebind() {
     if (scalars == null) {
-      scalars = new Scalars(parameters, rows.syntax());
+      scalars = WrittenParts.scalars(path, parameters, rows.syntax());
     }
     bound = null;
     bind(rows.columns(), scalars);

@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns and first rows of a table's file. The types of CSV and JSON are those of these rows.
  *
  * @param rows plain values by the names of their columns
  */
-@InternalApi
 public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
 
   /** With the columns and rows of the table's next file. */

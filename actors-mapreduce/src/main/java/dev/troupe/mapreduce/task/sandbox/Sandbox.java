@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskStatus;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.output.OutputRing;
+import dev.troupe.mapreduce.task.skipped.SkippedRecords;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The files of one sandboxed JVM. Its mounts are fixed when it starts, and it runs many tasks, so
@@ -39,7 +39,6 @@ import org.apache.pekko.annotation.InternalApi;
  * /tmp          temporary files, also as /dev/shm and /var/tmp
  * </pre>
  */
-@InternalApi
 public final class Sandbox {
 
   /** The JVM's working folder. Not /tmp itself, below which the class path may be mounted. */
@@ -216,13 +215,22 @@ public final class Sandbox {
         || result.lengths().stream().anyMatch(length -> length < 0)) {
       throw new IOException("its output does not have " + partitions + " partitions");
     }
+    takeSkipped(task.folder());
     return new MapResult(take(result.output(), task.folder()), result.lengths(), result.counters());
   }
 
   public ReduceResult leave(ReduceTask task, ReduceResult result) throws IOException {
     boolean hasUsedRing = ring.isPresent() && result.output().equals(OutputRing.in(WORK).path());
     Path output = hasUsedRing ? ring.get().path() : take(result.output(), task.folder());
+    takeSkipped(task.folder());
     return new ReduceResult(output, result.length(), result.counters());
+  }
+
+  private void takeSkipped(Path taskFolder) throws IOException {
+    Path list = outside(SkippedRecords.fileIn(WORK));
+    if (Files.exists(list, LinkOption.NOFOLLOW_LINKS)) {
+      UntrustedFiles.take(list, SkippedRecords.fileIn(taskFolder), outside(TRASH));
+    }
   }
 
   private Path take(Path named, Path taskFolder) throws IOException {

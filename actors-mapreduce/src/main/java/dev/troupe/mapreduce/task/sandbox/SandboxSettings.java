@@ -6,14 +6,12 @@ import com.typesafe.config.ConfigValue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys of {@code troupe.mapreduce.task.sandbox}, which {@code reference.conf} explains.
  *
  * @param hidden all paths that Troupe's settings name, and the files of those settings
  */
-@InternalApi
 public record SandboxSettings(String program, List<Path> readOnly, List<Path> hidden) {
 
   private static final String SECTION = "troupe.mapreduce.task.sandbox";

@@ -16,12 +16,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes a node's sandboxes, and knows whether it can. Safe for all threads. */
-@InternalApi
 public final class Sandboxes {
 
   /** The trouble until the first trial has ended. */

@@ -13,13 +13,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes and deletes files that a task may be replacing with links at this very moment. Each entry
  * is first renamed into a folder that the task cannot reach, and only then looked at.
  */
-@InternalApi
 public final class UntrustedFiles {
 
   /** The index of an output's folders, which the node reads whole. */

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.sort;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A hash of a key's bytes that is the same in all JVMs, on all machines. */
 public final class KeyHash {
@@ -22,7 +21,6 @@ public final class KeyHash {
   }
 
   /** Of a range of the array. */
-  @InternalApi
   public static int of(byte[] bytes, int from, int length) {
     long hash = length;
     int end = from + length;

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes pairs in any order and leaves one sorted run: in memory as long as they fit, else by way of
@@ -71,7 +70,6 @@ public final class PairSorter {
   }
 
   /** The same if the partition needs no hash, which is then made only for a combiner. */
-  @InternalApi
   public void addTo(int partition, ByteSink key, ByteSink value) {
     if (combiner == null) {
       store(key, value, 0, partition);
@@ -156,13 +154,11 @@ public final class PairSorter {
   }
 
   /** How many pairs were only counted; known after {@link #finish}. */
-  @InternalApi
   public long countedPairs() {
     return counts.pairs();
   }
 
   /** The size of their keys and values. */
-  @InternalApi
   public long countedBytes() {
     return counts.bytes();
   }

@@ -4,20 +4,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A row with all its columns, for code that declares no record.
  *
  * @param sources for each column, how its values are read
  */
-@InternalApi
 public record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
 
   public Map<String, Object> toMap() {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < values.length; i++) {
-      fields.put(columns.get(i).name(), "".equals(values[i]) && isOfCsv(i) ? null : values[i]);
+      Object value = "".equals(values[i]) && isOfCsv(i) ? null : values[i];
+      fields.put(columns.get(i).name(), value == Rows.Quoted.EMPTY ? "" : value);
     }
     return fields;
   }
@@ -27,7 +26,7 @@ public record AnyRow(List<Column> columns, List<Scalars> sources, Object[] value
     boolean isCsv = false;
     for (int i = 0; i < values.length; i++) {
       if (isOfCsv(i)) {
-        if (values[i] != null && !"".equals(values[i])) {
+        if (values[i] != null && values[i] != Rows.Quoted.EMPTY && !"".equals(values[i])) {
           return false;
         }
         isCsv = true;

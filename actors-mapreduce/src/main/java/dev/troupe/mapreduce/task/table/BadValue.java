@@ -1,9 +1,6 @@
 package dev.troupe.mapreduce.task.table;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A value does not fit its column. */
-@InternalApi
 public final class BadValue extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
   private static final int LONGEST_SHOWN = 60;

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Parquet or Avro, as a service that the module {@code actors-mapreduce-formats} provides. */
-@InternalApi
 public interface BinaryFormat {
   String PARQUET = "Parquet";
   String AVRO = "Avro";
@@ -27,7 +25,6 @@ public interface BinaryFormat {
    * @param complete whether they are all that its task reads; else the format must see them to say
    *     more
    */
-  @InternalApi
   record Needs(List<RandomInput.Range> ranges, boolean complete) {
     public static Needs toSee(RandomInput.Range range) {
       return new Needs(List.of(range), false);

@@ -5,18 +5,17 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rows of a Parquet or Avro file. Whatever its format throws becomes a fault that names the
  * file.
  */
-@InternalApi
 public final class BinaryRows implements Rows {
   private final BinaryFormat format;
   private final String path;
@@ -81,6 +80,11 @@ public final class BinaryRows implements Rows {
   @Override
   public List<Column> declared() {
     return rows.declared();
+  }
+
+  @Override
+  public WrittenScales scales() {
+    return rows.scales();
   }
 
   @Override

@@ -69,6 +69,16 @@ final class ChosenTypes {
     };
   }
 
+  /** The name by which the user would choose this column's type. */
+  static String word(Column column) {
+    if (column.kind() == Kind.DECIMAL && !column.isUsualDecimal()) {
+      return "decimal(%s,%s)".formatted(column.precision(), column.scale());
+    }
+    return column.kind() == Kind.DATE_TIME
+        ? "timestamp"
+        : column.kind().name().toLowerCase(Locale.ROOT);
+  }
+
   boolean isEmpty() {
     return named.isEmpty();
   }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A column's name and type.
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  *     bits
  * @param declared the user's record or enum; else null
  */
-@InternalApi
 public record Column(
     String name,
     Kind kind,
@@ -34,12 +32,11 @@ public record Column(
   static final int MOST_DIGITS = 38;
 
   /** Of a decimal whose digits nobody has named, as in Spark. */
-  static final int USUAL_SCALE = 18;
+  public static final int USUAL_SCALE = 18;
 
   private static final int PLACEHOLDER = -1;
 
   /** The types, each with the class of its plain values. Numbers stand from narrow to wide. */
-  @InternalApi
   public enum Kind {
     INT(Integer.class),
     LONG(Long.class),
@@ -104,6 +101,11 @@ public record Column(
    */
   public static Column placeholder(String name) {
     return new Column(name, Kind.STRING, true, List.of(), PLACEHOLDER, 0, null);
+  }
+
+  /** Whether it is the decimal of those who have named no digits. */
+  public boolean isUsualDecimal() {
+    return precision == MOST_DIGITS && scale == USUAL_SCALE;
   }
 
   public boolean isPlaceholder() {

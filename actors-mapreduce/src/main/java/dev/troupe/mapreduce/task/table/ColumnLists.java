@@ -5,10 +5,8 @@ import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Tells others the columns that a job will write, before its tasks run. */
-@InternalApi
 public final class ColumnLists {
 
   private ColumnLists() {}

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.api.JsonValue;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The names and ids under which a table's files store its columns. A column keeps them when it is
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param byId whether a reader goes by the ids, and not by the stored names
  * @param fields none if the files have the table's own names
  */
-@InternalApi
 public record ColumnMapping(boolean byId, List<Field> fields) {
   public static final ColumnMapping NONE = new ColumnMapping(false, List.of());
 
@@ -28,7 +26,6 @@ public record ColumnMapping(boolean byId, List<Field> fields) {
    * @param name empty for the element of a list, and for the key and value of a map
    * @param children as {@link Column#children}
    */
-  @InternalApi
   public record Field(String name, String stored, int id, List<Field> children) {
     private List<Object> toPlain() {
       return List.of(name, stored, id, children.stream().map(Field::toPlain).toList());

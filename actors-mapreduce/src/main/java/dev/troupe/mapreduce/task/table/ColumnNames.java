@@ -4,13 +4,11 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Matches names. An exact match wins; else {@code orderId} also finds {@code Order ID} and {@code
  * order_id}.
  */
-@InternalApi
 public final class ColumnNames {
   private ColumnNames() {}
 

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.task.decimal.Decimals;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.type.RecordAccess;
 import java.math.BigDecimal;
@@ -12,10 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Converts a file's plain values to the types of given columns. */
-@InternalApi
 public record Conversion(Scalars scalars, Aim aim) {
 
   /** The target of a conversion. */
@@ -38,7 +37,8 @@ public record Conversion(Scalars scalars, Aim aim) {
   }
 
   private Object convert(Object value, Column column) {
-    Object converted = isMissing(value, column) ? null : present(value, column);
+    Object converted =
+        isMissing(value, column) ? null : present(value == Rows.Quoted.EMPTY ? "" : value, column);
     if (column.optional()) {
       return aim == Aim.RECORDS ? Optional.ofNullable(converted) : converted;
     }
@@ -48,10 +48,12 @@ public record Conversion(Scalars scalars, Aim aim) {
     return converted;
   }
 
-  /** CSV cannot tell an empty string from none, and Python writes NaN for any missing value. */
+  /** CSV writes nothing for a missing value, and Python writes NaN for one of any type. */
   private boolean isMissing(Object value, Column column) {
     Kind kind = column.kind();
-    if (value instanceof String text && scalars.syntax.isCsv()) {
+    if (value == Rows.Quoted.EMPTY) {
+      return kind != Kind.STRING && kind != Kind.BYTES;
+    } else if (value instanceof String text && scalars.syntax.isCsv()) {
       return (kind == Kind.STRING || kind == Kind.BYTES)
           ? text.isEmpty() && column.optional() && scalars.syntax != Rows.Syntax.FOLDER
           : text.isBlank();
@@ -89,21 +91,20 @@ public record Conversion(Scalars scalars, Aim aim) {
         throw BadValue.of(value, "would lose digits in a " + column.typeName());
       }
     }
-    return aim != Aim.RECORDS && converted instanceof BigDecimal number
-        ? decimal(number, column)
-        : converted;
+    if (aim == Aim.RECORDS || !(converted instanceof BigDecimal number)) {
+      return converted;
+    }
+    // The zero in 1.0E-4 says nothing about the column's decimals.
+    boolean exponent = value instanceof String text && (text.contains("e") || text.contains("E"));
+    return decimal(exponent ? Decimals.shortest(number) : number, column);
   }
 
-  /** In text, a fraction shows readers that it is one, but needs no eighteen zeros for that. */
   private static BigDecimal decimal(BigDecimal number, Column column) {
     if (!column.holds(number)) {
       throw BadValue.of(
           number, "does not fit decimal(%s,%s)".formatted(column.precision(), column.scale()));
-    } else if (column.scale() != Column.USUAL_SCALE) {
-      return number.setScale(column.scale());
     }
-    BigDecimal shortest = number.scale() < column.scale() ? number : number.stripTrailingZeros();
-    return shortest.scale() < 1 ? shortest.setScale(1) : shortest;
+    return Decimals.shown(number, column);
   }
 
   private Object parsed(String json, Column column) {
@@ -121,8 +122,13 @@ public record Conversion(Scalars scalars, Aim aim) {
       return elements.stream().map(element -> convert(element, column.child(0))).toList();
     } else if (column.kind() == Kind.MAP && value instanceof Map<?, ?> entries) {
       Map<Object, Object> map = new LinkedHashMap<>();
+      // JSON has only strings as keys, so there a string may well stand for a number.
+      Conversion keys =
+          aim == Aim.FOUND && scalars.syntax == Rows.Syntax.JSON
+              ? new Conversion(scalars, Aim.CHOSEN)
+              : this;
       entries.forEach(
-          (key, one) -> map.put(convert(key, column.child(0)), convert(one, column.child(1))));
+          (key, one) -> map.put(keys.convert(key, column.child(0)), convert(one, column.child(1))));
       if (map.size() < entries.size()) {
         throw BadValue.of(value, "has keys that are equal as " + column.child(0).typeName());
       }

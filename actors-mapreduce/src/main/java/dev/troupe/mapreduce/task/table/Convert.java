@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.api.Steps;
+import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
@@ -38,15 +39,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes a table in another format. A first job finds the columns of all files, so that every file
  * of the result has the same ones. Journals hold the names of the nested classes.
  */
-@InternalApi
 public final class Convert implements Chain {
 
   /** With a column's name: the type that the user has chosen for it. */
@@ -77,7 +77,6 @@ public final class Convert implements Chain {
    *
    * @param columns the path of the file with its {@link FoundColumns}
    */
-  @InternalApi
   public record Converted(Steps.Step rows, String columns) {}
 
   /** Runs the chain's jobs, of which the last one gets these parameters too. */
@@ -127,6 +126,13 @@ public final class Convert implements Chain {
     restored
         .filter(by -> !namesFolders && (delta || !by.isEmpty()))
         .ifPresent(by -> copying.put(TableParameters.FOLDERS, String.join(",", by)));
+    if (mode == WriteMode.REPLACE_ALL
+        && !rewrites
+        && restored.isEmpty()
+        && !chain.parameters().asMap().containsKey(LIKE)
+        && chain.parameters().choice(CommitNotes.CHANGE_COLUMNS, "false", "true").equals("false")) {
+      chain.backend().tellCommit(Map.of(CommitNotes.KEEPS_COLUMNS, "true"));
+    }
     Optional<String> stays =
         logged.map(table -> output).or(() -> newest).filter(table -> kind == OutputKind.PARQUET);
     boolean refreshes =
@@ -160,8 +166,14 @@ public final class Convert implements Chain {
     }
     copying.put(SideFiles.PREFIX + FoundColumns.OF_OUTPUT, PartNames.onlyPart(columns));
     copying.putAll(ofCopy);
+    // A step that an earlier driver has begun stays what it was.
+    boolean oneFile =
+        ofCopy.isEmpty()
+            && chain.parameters().get("job.reducers", 0) == 1
+            && chain.nextStepOfEarlierRun().map(step -> step.reduces().total() > 0).orElse(true);
     return new Converted(
-        steps.run(new Copy(), steps.inputs(), copying), PartNames.onlyPart(columns));
+        steps.run(oneFile ? new OneFile() : new Copy(), steps.inputs(), copying),
+        PartNames.onlyPart(columns));
   }
 
   /**
@@ -293,11 +305,25 @@ public final class Convert implements Chain {
     return FoundColumns.of(parameters).row().children();
   }
 
+  /** For each column, whether its values from JSON stay as they are. */
+  static List<Boolean> keepsJson(Parameters parameters, List<Column> columns) {
+    ChosenTypes chosen = new ChosenTypes(parameters);
+    List<String> folders = TableParameters.names(parameters.get(TableParameters.FOLDERS, ""));
+    return columns.stream()
+        .map(Column::name)
+        .map(
+            name ->
+                ConvertRules.keepsJson(parameters)
+                    && !chosen.covers(name)
+                    && !folders.contains(name))
+        .toList();
+  }
+
   /** Emits each file's columns. */
   static final class FindColumns implements Job, Mapper<Long, AnyRow, Nothing, String> {
     private Column found = TypeInference.NO_COLUMNS;
     private Source source = Source.HEADER;
-    private final Outliers outliers = new Outliers();
+    private final Map<String, Spellings> spellings = new TreeMap<>();
     private final Set<String> notedFolders = new TreeSet<>();
     private final Set<String> folderTexts = new TreeSet<>();
     private TypeMismatches mismatches;
@@ -320,7 +346,7 @@ public final class Convert implements Chain {
     public void map(Long position, AnyRow row, Context<Nothing, String> context) {
       Column type = row.type();
       found = TypeInference.merge(found, type);
-      outliers.add(row, type);
+
       if (mismatches != null) {
         mismatches.add(row, type);
       }
@@ -328,6 +354,10 @@ public final class Convert implements Chain {
         Column column = row.columns().get(i);
         if (row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
           (column.isUntyped() ? folderTexts : notedFolders).add(column.name());
+        } else if (column.kind() == Column.Kind.UNKNOWN) {
+          spellings
+              .computeIfAbsent(column.name(), name -> new Spellings())
+              .add(row.values()[i], type.child(i).kind(), row.sources().get(i));
         }
       }
       if (position != Rows.HEADER_ALONE && !row.sources().isEmpty()) {
@@ -348,13 +378,12 @@ public final class Convert implements Chain {
                   found,
                   context.file(),
                   source,
-                  source == Source.JSON && ConvertRules.keepsJson(context.parameters())
-                      ? Map.of()
-                      : outliers.found(),
-                  outliers.longFractions(),
                   List.copyOf(notedFolders),
                   List.copyOf(folderTexts),
-                  mismatches == null ? List.of() : mismatches.found())
+                  mismatches == null ? List.of() : mismatches.found(),
+                  source == Source.JSON && ConvertRules.keepsJson(context.parameters())
+                      ? Map.of()
+                      : spellings)
               .toJson());
     }
   }
@@ -403,12 +432,7 @@ public final class Convert implements Chain {
       Parameters parameters = context.parameters();
       ConvertRules rules = new ConvertRules(parameters, found, FoundColumns.model(parameters));
       FoundColumns columns = rules.columns();
-      found
-          .warnings(
-              rules.given(rules.model().row()),
-              new ChosenTypes(parameters),
-              parameters.asMap().containsKey(ConvertRules.STORES_TYPES))
-          .forEach(counter -> context.count(counter, 1));
+
       if (!TableParameters.fillFolders(columns.row().children(), rules.folders())) {
         context.count(LACKS_FOLDERS, 1);
       }
@@ -416,7 +440,7 @@ public final class Convert implements Chain {
     }
   }
 
-  /** A worker of release 0.4 would ignore the chosen types, but fails for lack of this class. */
+  /** Stored jobs and the hashes of their steps have this name if the user has chosen types. */
   static final class ChooseColumns extends MergeColumns {}
 
   /** Emits each row's plain values, in the order and the types of the columns that were found. */
@@ -428,6 +452,7 @@ public final class Convert implements Chain {
     private List<Boolean> keepsJson;
     private Optional<RowMatch> leftOut;
     private Optional<WholeRows> whole;
+    private ColumnDefaults defaults;
     private boolean rewrites;
     private Consumer<Object[]> inItsFolder = row -> {};
 
@@ -438,11 +463,16 @@ public final class Convert implements Chain {
 
     @Override
     public void begin(Context<Object[], Nothing> context) {
+      prepare(context);
+    }
+
+    void prepare(Context<?, ?> context) {
       FoundColumns found = FoundColumns.of(context.parameters());
       leftOut = RowMatch.of(context.parameters());
       whole = WholeRows.of(context.parameters());
       rewrites = context.parameters().asMap().containsKey(LoggedInput.ONLY_FILES);
       columns = found.row().children();
+      defaults = ColumnDefaults.of(context.parameters(), rewrites ? List.of() : columns);
       if (rewrites) {
         inItsFolder = StoredFolders.of(context.parameters().asMap()).check(context.file(), columns);
       }
@@ -453,26 +483,24 @@ public final class Convert implements Chain {
           columns.stream()
               .map(one -> chosen.covers(one.name()) ? Conversion.Aim.CHOSEN : Conversion.Aim.FOUND)
               .toList();
-      List<String> folders =
-          TableParameters.names(context.parameters().get(TableParameters.FOLDERS, ""));
-      keepsJson =
-          columns.stream()
-              .map(Column::name)
-              .map(
-                  name ->
-                      ConvertRules.keepsJson(context.parameters())
-                          && !chosen.covers(name)
-                          && !folders.contains(name))
-              .toList();
+      keepsJson = keepsJson(context.parameters(), columns);
     }
 
     @Override
     public void map(Long position, AnyRow row, Context<Object[], Nothing> context) {
+      Object[] values = converted(row, context);
+      if (values != null) {
+        context.emit(values, Nothing.NOTHING);
+      }
+    }
+
+    /** Null if the row is left out. */
+    Object[] converted(AnyRow row, Context<?, ?> context) {
       if (leftOut.isPresent() && leftOut.get().test(row, context.file())) {
-        return;
+        return null;
       } else if (whole.isPresent() && row.isEmptyCsv()) {
         context.count(Counters.EMPTY_ROWS, 1); // it has no key, and spreadsheets leave such rows
-        return;
+        return null;
       }
       Object[] values = new Object[columns.size()];
       for (int i = 0; i < row.values().length; i++) {
@@ -504,11 +532,12 @@ public final class Convert implements Chain {
       }
       try {
         whole.ifPresent(required -> required.check(row));
+        defaults.check(row, places);
       } catch (BadValue e) {
         throw misfit(e, context);
       }
       inItsFolder.accept(values);
-      context.emit(values, Nothing.NOTHING);
+      return values;
     }
 
     private Integer placeOfNamesake(String name) {

@@ -2,8 +2,10 @@ package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.commit.EmptyInputs;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,8 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   /** The columns that name the output's folders. */
   static final String FOLDERS = "job.convert.folders";
 
+  private static final int MAX_DOUBTS = 5;
+
   private boolean is(String parameter) {
     return parameters.asMap().containsKey(parameter);
   }
@@ -46,6 +50,16 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   FoundColumns columns() {
     ChosenTypes chosen = new ChosenTypes(parameters);
     Column own = found.row();
+    boolean mayBeEmpty = EmptyInputs.areAllowed(parameters.asMap());
+    if (own.children().isEmpty() && mayBeEmpty && (!folders().isEmpty() || keepsJson(parameters))) {
+      // No file will show a column, so any will do.
+      return new FoundColumns(
+          Column.row(
+              Stream.concat(folders().stream(), Stream.of(String.join("", folders()) + "_"))
+                  .map(Column::placeholder)
+                  .toList()),
+          Column.row(List.of()));
+    }
     if (!is(REFRESHES)
         && !(is(REWRITES) && WriteMode.of(parameters.asMap()) == WriteMode.REPLACE_ALL)) {
       own.children().forEach(column -> checkPlaceholders(column, chosen));
@@ -53,24 +67,67 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
     boolean whole =
         is(REFRESHES)
             ? othersThanFolders(own).equals(othersThanFolders(model.row()))
+                && ColumnNames.of(own.children())
+                    .containsAll(ColumnNames.of(model.row().children()))
             : is(Convert.LIKE);
     Column row =
         ChosenTypes.like(
             ChosenTypes.like(own, given(model.row()), whole), given(model.folders()), false);
-    if ((is(REFRESHES) ? own : row).children().isEmpty()) {
-      throw new InvalidJobException("the input has no header and no row, so it has no columns");
+    if ((is(REFRESHES) && !mayBeEmpty ? own : row).children().isEmpty()) {
+      throw new InvalidJobException(
+          "the input has no header and no row, so it has no columns"
+              + (is(REFRESHES) ? "; -D " + EmptyInputs.ALLOW + "=true empties the table" : ""));
     }
+    List<Column> spelt = withSpellings(row.children().stream().map(this::asItIs).toList(), chosen);
     List<Column> columns =
-        chosen
-            .applyTo(
-                Column.row(
-                    row.children().stream().map(this::asItIs).map(this::withTablesName).toList()))
-            .children();
+        chosen.applyTo(Column.row(spelt.stream().map(this::withTablesName).toList())).children();
     boolean anyTyped =
         columns.stream().anyMatch(one -> !one.isUntyped() && !folders().contains(one.name()));
     return new FoundColumns(
         Column.row(columns.stream().map(one -> settled(one, anyTyped)).toList()),
         Column.row(columns.stream().filter(one -> isUntypedFolder(one, chosen)).toList()));
+  }
+
+  /** Refuses the types that values alone have given, where they would change what a text says. */
+  private List<Column> withSpellings(List<Column> columns, ChosenTypes chosen) {
+    // CSV needs no type, unless its values are to be spelt anew.
+    boolean csv = parameters.get(Convert.KIND, "").equals("CSV");
+    boolean keepsTexts = csv && !namesFormats(parameters) && !is(TableParameters.DECIMAL);
+    List<Column> result = new ArrayList<>();
+    List<String> doubts = new ArrayList<>();
+    for (Column column : columns) {
+      boolean folder = folders().contains(column.name());
+      Spellings spellings = found.spellings(column.name());
+      // The folders of a table that exists have a check of their own, in FolderTexts.
+      boolean guessed =
+          !chosen.covers(column.name()) && !isGiven(column.name()) && !(folder && joinsFolders());
+      boolean keepsScales = csv && !folder && column.isUsualDecimal();
+
+      Optional<String> doubt = guessed ? spellings.doubt(column, folder) : Optional.empty();
+      boolean text = doubt.isPresent() ? keepsTexts : column.isUntyped() && spellings.hasBlanks();
+      result.add(text ? Column.of(column.name(), Kind.STRING) : column);
+      doubt.filter(why -> !keepsTexts && !keepsScales).ifPresent(doubts::add);
+    }
+    if (!doubts.isEmpty()) {
+      throw new InvalidJobException(
+          String.join(". Also, ", doubts.subList(0, Math.min(MAX_DOUBTS, doubts.size()))));
+    }
+    return result;
+  }
+
+  /** Whether the column gets the model's type. */
+  private boolean isGiven(String name) {
+    return ChosenTypes.namesake(model.row(), name)
+        .or(() -> ChosenTypes.namesake(model.folders(), name))
+        .filter(type -> !type.isUntyped() && !(is(REFRESHES) && found.isMisfit(name)))
+        .isPresent();
+  }
+
+  /** Whether the folders are those of a plain table, and the run does not ask for its own types. */
+  private boolean joinsFolders() {
+    return is(JOINS)
+        && (WriteMode.of(parameters.asMap()) != WriteMode.REPLACE_ALL
+            || !"".equals(parameters.asMap().get(Convert.LIKE)));
   }
 
   private Set<String> othersThanFolders(Column row) {
@@ -80,7 +137,7 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
   }
 
   /** The types of the model that the output gets. */
-  Column given(Column types) {
+  private Column given(Column types) {
     Column own = found.row();
     return !is(REFRESHES)
         ? types
@@ -193,7 +250,7 @@ record ConvertRules(Parameters parameters, TableColumns found, FoundColumns mode
             || (!chosen.covers(name)
                 && !isTypedByModel(name)
                 && !found.isNoted(name)
-                && (is(JOINS) || found.isFolderText(name))));
+                && (joinsFolders() || found.isFolderText(name))));
   }
 
   /**

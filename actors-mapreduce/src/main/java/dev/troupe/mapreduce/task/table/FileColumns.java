@@ -11,20 +11,19 @@ import java.util.TreeMap;
  * The columns of one file, as they travel between the tasks of {@link Convert}.
  *
  * @param row a record of the file's columns, and of its folders'
- * @param odd see {@link Outliers}, like {@code longFractions}
  * @param notedFolders the columns of its folders whose types the file notes
  * @param folderTexts the other columns that only its folders give it
  * @param mismatches the columns with a value that the type of the replaced table does not hold
+ * @param spellings by column
  */
 record FileColumns(
     Column row,
     String path,
     Source source,
-    Map<String, String> odd,
-    List<String> longFractions,
     List<String> notedFolders,
     List<String> folderTexts,
-    List<String> mismatches) {
+    List<String> mismatches,
+    Map<String, Spellings> spellings) {
 
   /** Where the types come from. */
   enum Source {
@@ -37,11 +36,22 @@ record FileColumns(
 
   private static final int PATH_AT = 5;
 
-  /** The row comes first, so that a worker of release 0.4 reads it as a {@link Column}. */
+  /** The row comes first, so that it can be read as a {@link Column}. */
   String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
+    Map<String, Object> spelt = new TreeMap<>();
+    spellings.forEach((column, own) -> spelt.put(column, own.toPlain()));
+    // The two empty places keep the others where unfinished jobs have them.
     plain.addAll(
-        List.of(path, source.name(), odd, longFractions, notedFolders, folderTexts, mismatches));
+        List.of(
+            path,
+            source.name(),
+            Map.of(),
+            List.of(),
+            notedFolders,
+            folderTexts,
+            mismatches,
+            spelt));
     return PlainText.json(plain);
   }
 
@@ -49,26 +59,21 @@ record FileColumns(
     JsonValue json = JsonValue.parse(text);
     if (json.get(PATH_AT).isNull()) {
       return new FileColumns(
-          Column.parse(json),
-          "",
-          Source.DECLARED,
-          Map.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of());
+          Column.parse(json), "", Source.DECLARED, List.of(), List.of(), List.of(), Map.of());
     }
-    Map<String, String> odd = new TreeMap<>();
-    json.get(PATH_AT + 2).asMap().forEach((name, value) -> odd.put(name, value.asString()));
+    Map<String, Spellings> spellings = new TreeMap<>();
+    JsonValue spelt = json.get(PATH_AT + 7);
+    if (!spelt.isNull()) {
+      spelt.asMap().forEach((column, own) -> spellings.put(column, Spellings.parse(own)));
+    }
     return new FileColumns(
         Column.parse(json),
         json.get(PATH_AT).asString(),
         Source.valueOf(json.get(PATH_AT + 1).asString()),
-        odd,
-        names(json.get(PATH_AT + 3)),
         names(json.get(PATH_AT + 4)),
         names(json.get(PATH_AT + 5)),
-        names(json.get(PATH_AT + 6)));
+        names(json.get(PATH_AT + 6)),
+        spellings);
   }
 
   private static List<String> names(JsonValue list) {

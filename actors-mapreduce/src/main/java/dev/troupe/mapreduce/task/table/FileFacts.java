@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.table;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the footer of a file of Parquet says about all its rows.
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param complete the columns that are known to have a value in each row
  * @param notes its metadata, as far as that can matter for {@link TypeNotes}
  */
-@InternalApi
 public record FileFacts(
     long rows,
     List<String> columns,

@@ -16,12 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Columns in the names of folders, such as {@code day=2026-12-01}, as Hive and Spark spell them.
  */
-@InternalApi
 public final class FolderColumns {
   /** A job with this parameter writes to a table of Delta Lake whose folders have ISO 8601. */
   public static final String ISO_TIMES = "job.output.iso-folders";
@@ -130,7 +128,8 @@ public final class FolderColumns {
     String name =
         escaped(column, special) + "=" + (text == null ? MISSING : escaped(text, special));
     if ("".equals(text)) {
-      throw new BadValue("an empty string cannot name a folder, but an empty Optional can")
+      throw new BadValue(
+              "an empty string cannot name a folder, but an empty Optional can; -D csv.null=, reads CSV's \"\" as missing")
           .in(column);
     } else if (name.getBytes(UTF_8).length > LONGEST_NAME) {
       throw BadValue.of(value, "is too long for a folder's name").in(column);

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The result of one job of {@link Convert}, which the next one gets as a side file.
@@ -17,7 +16,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param folders of a model: the columns of its folders whose types it notes or stores. Of an
  *     output: those whose types nobody has stated, so that its files must not note them
  */
-@InternalApi
 public record FoundColumns(Column row, Column folders) {
   static final String OF_OUTPUT = "table-columns";
   static final String OF_MODEL = "model-columns";
@@ -54,7 +52,7 @@ public record FoundColumns(Column row, Column folders) {
     return ColumnNames.of(folders.children());
   }
 
-  /** The row comes first, so that an older worker reads it as a {@link Column}. */
+  /** The row comes first, so that it can be read as a {@link Column}. */
   public String toJson() {
     List<Object> plain = new ArrayList<>(row.toPlain());
     plain.add(folders.toPlain());

@@ -3,14 +3,12 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.api.Parameters;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads numbers from text, and refuses those that countries read differently. */
-@InternalApi
 public final class NumberParser {
   public static final String MARK = "input.decimal";
 
-  private static final String ADVICE =
+  static final String ADVICE =
       "-D input.decimal=comma reads 1.234,5, and -D input.decimal=point reads 1,234.5";
   private static final int LONGEST = 1_000;
   private static final Pattern PLAIN =

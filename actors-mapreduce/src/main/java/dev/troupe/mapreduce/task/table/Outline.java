@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task.table;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns of one file.
@@ -10,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param declared those of its table: without an index of pandas that only numbers the rows, and
  *     with the noted columns of its folders and those that have had no value yet
  */
-@InternalApi
 public record Outline(List<Column> columns, boolean hasRows, List<Column> declared) {
   public Outline(List<Column> columns, boolean hasRows) {
     this(columns, hasRows, columns);

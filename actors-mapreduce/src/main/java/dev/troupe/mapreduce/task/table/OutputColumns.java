@@ -16,13 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes a row of an emitted pair: the key's columns, and then the value's. A record has a column
  * for each component, {@code Nothing} has none, and any other type has one.
  */
-@InternalApi
 public final class OutputColumns {
   /** The key's or the value's columns in a row. The access is null if it is one column. */
   private record Side(List<Column> columns, RecordAccess access, RecordCode.Lazy generated) {
@@ -82,7 +80,8 @@ public final class OutputColumns {
 
   /** Whether only the job's tasks know its columns. */
   public static boolean areFoundLater(JobSpec job) {
-    return job.mapper().equals(Convert.Copy.class.getName());
+    return job.mapper().equals(Convert.Copy.class.getName())
+        || job.mapper().equals(OneFile.class.getName());
   }
 
   private static boolean isPlain(Column column) {

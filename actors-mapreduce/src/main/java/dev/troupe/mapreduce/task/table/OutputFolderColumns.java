@@ -7,13 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns that an output folder such as {@code /sales/day=2026-12-01} gives its files. pandas
  * refuses a table whose files have them too, and Spark and DuckDB believe the folder.
  */
-@InternalApi
 public final class OutputFolderColumns {
 
   private record Given(int index, String name, Object value) {}

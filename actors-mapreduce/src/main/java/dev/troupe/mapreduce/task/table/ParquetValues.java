@@ -13,10 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The limits of the times and decimals in the Parquet that jobs write. */
-@InternalApi
 public final class ParquetValues {
 
   public static final String TIMESTAMPS = "output.timestamps";
@@ -27,10 +25,6 @@ public final class ParquetValues {
   /** Continues a sentence that begins with a time that is being written. */
   public static final String NANOSECONDS =
       "has nanoseconds, but Spark and Delta Lake hold only microseconds; " + ADVICE;
-
-  /** Continues one about a time that may be written later. */
-  public static final String NANOSECONDS_AHEAD =
-      "has nanoseconds, and will fail the pipeline if it reaches the output; " + ADVICE;
 
   private ParquetValues() {}
 

@@ -5,13 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rules for a {@link Column#placeholder} at any depth. Readers expect one type in all files, so
  * a placeholder takes only text until its table is rewritten.
  */
-@InternalApi
 public final class Placeholders {
 
   private Placeholders() {}

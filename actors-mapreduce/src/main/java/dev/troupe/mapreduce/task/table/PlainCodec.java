@@ -9,13 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Turns the plain values of a column into bytes and back, for rows that wait on the disk. A column
  * of unknown type takes any value, and gives it back only for {@link PlainText#json}.
  */
-@InternalApi
 public final class PlainCodec {
   private final Column column;
   private final List<PlainCodec> children;

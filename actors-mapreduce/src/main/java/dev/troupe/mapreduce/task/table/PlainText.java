@@ -9,10 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes plain values as text and as JSON, in the same way on every JDK. */
-@InternalApi
 public final class PlainText {
   /** A number with a larger exponent keeps it in its text. */
   static final int MOST_ZEROS = 400;

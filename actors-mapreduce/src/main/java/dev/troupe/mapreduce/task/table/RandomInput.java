@@ -3,14 +3,11 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.task.packing.ArrayInput;
 import java.io.EOFException;
 import java.io.InputStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A file that is read at any offset. Of a file in GFS, a task has only some ranges. */
-@InternalApi
 public interface RandomInput {
 
   /** The bytes from {@code start} up to {@code end}, which is not among them. */
-  @InternalApi
   record Range(long start, long end) {
     public long length() {
       return end - start;

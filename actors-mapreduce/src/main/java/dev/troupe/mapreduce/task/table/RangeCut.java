@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Chooses the ranges of a Parquet or Avro file that a split needs. Whoever fetches the split reads
  * the ranges of {@link #next} and passes them to {@link #show}, until the answer is complete. Those
  * last ranges are the task's input, each behind its {@link #header}.
  */
-@InternalApi
 public final class RangeCut implements RandomInput {
   /** Reading over a smaller gap is cheaper than another request. */
   private static final int LEAST_GAP = 32 << 10;

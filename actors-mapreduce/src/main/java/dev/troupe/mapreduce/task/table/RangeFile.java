@@ -9,12 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A local file of Parquet or Avro: either all of it, or the ranges that a {@link RangeCut} chose.
  */
-@InternalApi
 public final class RangeFile implements RandomInput, Closeable {
   static final int HEADER = 2 * Long.BYTES;
 

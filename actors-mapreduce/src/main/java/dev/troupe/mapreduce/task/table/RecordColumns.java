@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Derives columns from a user's types. */
-@InternalApi
 public final class RecordColumns {
 
   private final Set<Class<?>> within = new HashSet<>();

@@ -2,10 +2,8 @@ package dev.troupe.mapreduce.task.table;
 
 import java.io.Closeable;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Writes rows of plain values to one file. The same rows always give the same bytes. */
-@InternalApi
 public interface RowWriter extends Closeable {
   /** After a {@link BadValue} the file is of no use. */
   void write(Object[] row) throws IOException;

@@ -3,22 +3,20 @@ package dev.troupe.mapreduce.task.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rows of one split, as plain values. The array of {@link #value} is used again for the next
  * row.
  */
-@InternalApi
 public interface Rows extends AutoCloseable {
 
   /** The key of the empty row by which a file without rows shows its columns, if a job asks. */
   long HEADER_ALONE = Long.MIN_VALUE;
 
   /** How a file spells its values. */
-  @InternalApi
   enum Syntax {
     BINARY,
     JSON,
@@ -31,6 +29,12 @@ public interface Rows extends AutoCloseable {
     public boolean isCsv() {
       return this != BINARY && this != JSON;
     }
+  }
+
+  /** Stands among the fields of CSV, where an empty string is a missing value. */
+  enum Quoted {
+    /** An empty text. In a column of any other type, it is missing too. */
+    EMPTY
   }
 
   /** Goes to the next row; false after the last one. */
@@ -65,6 +69,11 @@ public interface Rows extends AutoCloseable {
   /** See {@link Outline#declared}. */
   default List<Column> declared() {
     return columns();
+  }
+
+  /** What the file notes about its decimals. */
+  default WrittenScales scales() {
+    return WrittenScales.NONE;
   }
 
   /** Whether the column has one value in all rows, and no vector in a batch. */

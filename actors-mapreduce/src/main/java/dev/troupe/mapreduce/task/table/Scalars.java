@@ -13,13 +13,11 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Base64;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Converts a plain value to another scalar type. Only a fraction that becomes a float or double is
  * rounded.
  */
-@InternalApi
 public final class Scalars {
   /** From here on a double has lost digits of a whole number. */
   private static final double EXACT_DOUBLES = 0x1p53;

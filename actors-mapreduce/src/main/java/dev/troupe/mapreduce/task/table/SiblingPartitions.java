@@ -8,13 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds the table that an output is a part of. A folder such as {@code day=2}, {@code 2026-12-02}
  * or {@code 2026/12/02} makes one table with its namesakes, so their files need the same types.
  */
-@InternalApi
 public final class SiblingPartitions {
 
   private static final String YEAR = "(19|20)\\d\\d";

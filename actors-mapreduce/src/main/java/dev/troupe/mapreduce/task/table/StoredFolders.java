@@ -10,14 +10,12 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The columns that name a table's folders and that its files store too, as those of polars do.
  *
  * @param places the index of each among a file's columns
  */
-@InternalApi
 public record StoredFolders(SortedMap<String, Integer> places) {
   /** With this parameter a job's files store them as well. */
   public static final String PARAMETER = "job.output.stored-folders";

@@ -1,18 +1,14 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.table.FileColumns.Source;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Merges the columns of a table's files, and refuses a file that is no part of that table. */
 final class TableColumns {
@@ -23,8 +19,7 @@ final class TableColumns {
   private final boolean doubtsHeaders;
   private final List<Group> groups = new ArrayList<>();
   private final Set<String> inferred = new HashSet<>();
-  private final Map<String, String> odd = new HashMap<>();
-  private final Set<String> longFractions = new HashSet<>();
+  private final Map<String, Spellings> spellings = new HashMap<>();
   private final Set<String> mismatches = new HashSet<>();
   private final Set<String> notedFolders = new HashSet<>();
   private final FolderTexts folders = new FolderTexts();
@@ -44,12 +39,12 @@ final class TableColumns {
       ofHeaders = TypeInference.merge(ofHeaders, file.row());
       return;
     }
-    longFractions.addAll(file.longFractions());
+
     mismatches.addAll(file.mismatches());
     notedFolders.addAll(file.notedFolders());
     folders.add(file);
     onlyOfJobs &= file.isOfJob() && file.source() == Source.CSV;
-    file.odd().forEach(odd::putIfAbsent);
+    file.spellings().forEach((column, own) -> spellings.merge(column, own, Spellings::addAll));
     ofRows = TypeInference.merge(ofRows, file.row());
     if (!file.path().isEmpty() && !file.own().isEmpty()) {
       connect(file);
@@ -111,38 +106,7 @@ final class TableColumns {
     return mismatches.contains(column);
   }
 
-  /** The counters that warn of columns whose types the user has not chosen. */
-  List<String> warnings(Column model, ChosenTypes chosen, boolean storesTypes) {
-    List<String> changing = new ArrayList<>();
-    List<String> strings = new ArrayList<>();
-    List<String> stringsOfModel = new ArrayList<>();
-    for (Column column : row().children()) {
-      String name = column.name();
-      Optional<Column> given = ChosenTypes.namesake(model, name);
-      if (chosen.covers(name) || !inferred.contains(name)) {
-        continue;
-      }
-      if (given.isPresent() && given.get().kind() != Kind.UNKNOWN) {
-        if (given.get().kind() == Kind.STRING && column.kind().isNumber()) {
-          stringsOfModel.add(name);
-        }
-      } else if (odd.containsKey(name)) {
-        strings.add(name + " ('" + odd.get(name) + "')");
-      } else if (storesTypes && (mayChange(column) || longFractions.contains(name))) {
-        changing.add(name + " (" + column.typeName() + ")");
-      }
-    }
-    return Stream.of(
-            ColumnWarning.CHANGING.counter(changing),
-            ColumnWarning.STRINGS.counter(strings),
-            ColumnWarning.STRINGS_OF_MODEL.counter(stringsOfModel))
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
-  /** Whole numbers may get fractions on another day, and a column without values any type. */
-  private static boolean mayChange(Column column) {
-    return EnumSet.of(Kind.LONG, Kind.DOUBLE, Kind.UNKNOWN).contains(column.kind())
-        || column.children().stream().anyMatch(TableColumns::mayChange);
+  Spellings spellings(String column) {
+    return spellings.getOrDefault(column, new Spellings());
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.packing.CsvForm;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.lang.reflect.Type;
@@ -13,10 +14,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The parameters of a job that reads or writes tables. */
-@InternalApi
 public final class TableParameters {
 
   /** The columns whose values name the output's folders, with commas between them. */
@@ -26,6 +25,9 @@ public final class TableParameters {
    * With a mapper's name: its record's components. Workers fetch them without loading its class.
    */
   public static final String COLUMNS = "job.input.columns.";
+
+  /** The decimal mark of CSV that a job writes. */
+  static final String DECIMAL = CsvForm.DECIMAL;
 
   private TableParameters() {}
 
@@ -60,7 +62,7 @@ public final class TableParameters {
         .map(list -> names(list).stream().map(name -> URLDecoder.decode(name, UTF_8)).toList());
   }
 
-  /** The value of {@link #COLUMNS}. A name of Java's own stays as older workers read it. */
+  /** The value of {@link #COLUMNS}. A name that Java allows needs no escape. */
   public static String componentList(List<String> names) {
     return names.stream()
         .map(name -> name.replace("%", "%25").replace(",", "%2C").replace("+", "%2B"))
@@ -91,8 +93,15 @@ public final class TableParameters {
     var unused = new Scalars(parameters, Rows.Syntax.CSV);
   }
 
-  /** Throws an {@link IllegalArgumentException} for a wrong choice of how times are written. */
+  /** Throws an {@link IllegalArgumentException} for a wrong choice of how values are written. */
   public static void checkOutput(Parameters parameters) {
+    var unused = CsvForm.of(parameters);
+    for (String name : List.of(CsvForm.SEPARATOR, DECIMAL)) {
+      if (parameters.asMap().containsKey(name)
+          && !parameters.get(OutputKinds.KIND, "").equals("csv")) {
+        throw new IllegalArgumentException(name + " is only for an output of CSV");
+      }
+    }
     boolean nanos = writesNanos(parameters);
     boolean textTimes = writesTimesAsText(parameters);
     if (OutputKinds.isDelta(parameters.asMap()) && (nanos || !textTimes)) {

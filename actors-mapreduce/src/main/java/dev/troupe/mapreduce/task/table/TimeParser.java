@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.migration.ValueMarks;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads dates and times from text: in the job's own formats, or with the year first. */
@@ -25,6 +28,12 @@ final class TimeParser {
   static final String DATE = "input.date-format";
   static final String TIMESTAMP = "input.timestamp-format";
   private static final String ZONE = "input.time-zone";
+  private static final String FIRST_YEAR = "input.first-year";
+
+  /** A quoted text, or the year in fewer than four letters. */
+  private static final Pattern SHORT_YEAR =
+      Pattern.compile("'[^']*'|(?<![yu])([yu])\\1{0,2}(?!\\1)");
+
   private static final List<DateTimeFormatter> USUAL =
       List.of(yearFirst("uuuu-M-d"), yearFirst("uuuu/M/d"), DateTimeFormatter.ISO_LOCAL_TIME);
 
@@ -32,8 +41,9 @@ final class TimeParser {
   private final Optional<ZoneId> zone;
 
   TimeParser(Parameters parameters) {
-    setting(parameters, DATE, TimeParser::format).ifPresent(formats::add);
-    setting(parameters, TIMESTAMP, TimeParser::format).ifPresent(formats::add);
+    Optional<Integer> first = setting(parameters, FIRST_YEAR, Integer::valueOf);
+    setting(parameters, DATE, pattern -> format(pattern, first)).ifPresent(formats::add);
+    setting(parameters, TIMESTAMP, pattern -> format(pattern, first)).ifPresent(formats::add);
     formats.addAll(USUAL);
     zone = setting(parameters, ZONE, ZoneId::of);
   }
@@ -41,18 +51,34 @@ final class TimeParser {
   private static <T> Optional<T> setting(
       Parameters parameters, String name, Function<String, T> parse) {
     try {
-      return Optional.ofNullable(parameters.asMap().get(name)).map(parse);
+      return Optional.ofNullable(parameters.asMap().get(name)).map(ValueMarks::without).map(parse);
     } catch (IllegalArgumentException | DateTimeException e) {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
     }
   }
 
-  private static DateTimeFormatter format(String pattern) {
+  /** Java would read the year 85 as 2085 for {@code yy}, and as the year 85 for {@code y}. */
+  private static DateTimeFormatter format(String pattern, Optional<Integer> firstYear) {
+    DateTimeFormatterBuilder format = new DateTimeFormatterBuilder().parseCaseInsensitive();
+    int done = 0;
+    for (Matcher year = SHORT_YEAR.matcher(pattern); year.find(); ) {
+      if (year.group(1) == null) {
+        continue;
+      }
+      format.appendPattern(pattern.substring(done, year.start()));
+      done = year.end();
+      if (year.group().length() != 2) {
+        format.appendPattern(year.group(1).repeat(4));
+      } else if (firstYear.filter(first -> first >= 1_000).isPresent()) {
+        format.appendValueReduced(ChronoField.YEAR, 2, 2, firstYear.get());
+      } else {
+        throw new IllegalArgumentException(
+            "a year of two digits has no century; -D %s=1950, for example, reads it as one from 1950 to 2049"
+                .formatted(FIRST_YEAR));
+      }
+    }
     return strict(
-        new DateTimeFormatterBuilder()
-            .parseCaseInsensitive()
-            .appendPattern(pattern)
-            .parseDefaulting(ChronoField.ERA, 1));
+        format.appendPattern(pattern.substring(done)).parseDefaulting(ChronoField.ERA, 1));
   }
 
   private static DateTimeFormatter yearFirst(String date) {

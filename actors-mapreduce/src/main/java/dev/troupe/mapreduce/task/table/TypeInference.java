@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Finds a type that holds all values of a column. In any doubt that is a string. */
-@InternalApi
 public final class TypeInference {
   static final Column NO_COLUMNS = Column.of("row", Kind.RECORD);
 
@@ -24,14 +22,14 @@ public final class TypeInference {
   /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
   private static final Pattern CODE = Pattern.compile("(\\+|-?0\\d|\\d+[eE]\\d).*");
 
-  /** As Python, polars and Java print them. */
-  private static final Set<String> NOT_FINITE =
-      Set.of("NaN", "nan", "inf", "-inf", "Infinity", "-Infinity");
+  /** Values that only a double has, as Python, polars and Java print them. */
+  private static final Set<String> OF_DOUBLES =
+      Set.of("NaN", "nan", "inf", "-inf", "Infinity", "-Infinity", "-0.0");
 
   private TypeInference() {}
 
   static Column of(String name, Object value, Scalars source) {
-    if (value == null) {
+    if (value == null || value == Rows.Quoted.EMPTY) {
       return Column.of(name, Kind.UNKNOWN);
     } else if (value instanceof String text) {
       return ofText(name, text, source);
@@ -54,12 +52,13 @@ public final class TypeInference {
     return Column.of(name, Kind.ofScalar(value.getClass()).orElseThrow());
   }
 
-  private static Column ofText(String name, String text, Scalars source) {
+  private static Column ofText(String name, String field, Scalars source) {
     if (!source.syntax.isCsv()) {
       // JSON has said that it is a string, unless the job names a format of times.
-      Object time = source.times.tryOwnFormats(text);
+      Object time = source.times.tryOwnFormats(field);
       return time == null ? Column.of(name, Kind.STRING) : of(name, time, source);
     }
+    String text = Scalars.trimmed(field);
     Object time = source.times.tryParse(text);
     if (time != null) {
       return of(name, time, source);
@@ -67,10 +66,10 @@ public final class TypeInference {
       return Column.of(name, Kind.UNKNOWN);
     } else if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
       return Column.of(name, Kind.BOOLEAN);
-    } else if (NOT_FINITE.contains(text)) {
+    } else if (OF_DOUBLES.contains(text)) {
       return Column.of(name, Kind.DOUBLE);
     }
-    String number = source.numbers.normalized(Scalars.trimmed(text), false);
+    String number = source.numbers.normalized(text, false);
     return number == null || CODE.matcher(number).matches()
         ? Column.of(name, Kind.STRING)
         : ofNumber(name, new BigDecimal(number));
@@ -87,14 +86,12 @@ public final class TypeInference {
     Column usual = Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
     if (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE) {
       return Column.of(name, Kind.LONG);
+    } else if (number.scale() == 0 && number.precision() <= Column.MOST_DIGITS) {
+      return Column.decimal(name, Column.MOST_DIGITS, 0);
     } else if (usual.holds(number)) {
       return usual;
-    } else if (number.precision() > Column.MOST_DIGITS) {
-      return Column.of(name, Kind.STRING);
     }
-    return number.scale() == 0
-        ? Column.decimal(name, Column.MOST_DIGITS, 0)
-        : Column.of(name, Kind.DOUBLE);
+    return Column.of(name, number.precision() > Column.MOST_DIGITS ? Kind.STRING : Kind.DOUBLE);
   }
 
   public static Column merge(Column one, Column other) {

@@ -2,13 +2,11 @@ package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Gathers what other programs have noted in some files of a table about their types, such as a time
  * zone or an index, so that the files which are written for them say the same.
  */
-@InternalApi
 public interface TypeNotes {
   /** The name of the side file from which a job's writer takes the {@link #text}. */
   String SIDE_FILE = "type-notes";

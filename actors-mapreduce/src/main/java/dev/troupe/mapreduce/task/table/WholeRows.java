@@ -5,13 +5,11 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.SideFiles;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Holds the rows of an upsert against the columns of its table. A key that JSON leaves out may mean
  * null or "as before", and the former would erase a value.
  */
-@InternalApi
 public record WholeRows(Column table) {
   /** The name of the side file with the table's {@link ColumnLists#text}. */
   public static final String COLUMNS = "required-columns";

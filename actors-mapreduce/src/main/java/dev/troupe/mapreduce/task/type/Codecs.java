@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Finds the codec of a type. A codec serves one thread. */
 public final class Codecs {
@@ -55,13 +54,11 @@ public final class Codecs {
   }
 
   /** The same for keys, in which decimals of equal value have equal bytes. */
-  @InternalApi
   public static Codec<Object> ofKey(Type type) {
     return new Codecs(Use.KEY).find(type, Map.of());
   }
 
-  /** Also makes one key of 0.0 and -0.0, as SQL does. Released jobs keep them apart. */
-  @InternalApi
+  /** Also makes one key of 0.0 and -0.0, as SQL does. Jobs other than pipelines keep them apart. */
   public static Codec<Object> ofTableKey(Type type) {
     return new Codecs(Use.TABLE_KEY).find(type, Map.of());
   }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.type;
 
+import dev.troupe.mapreduce.task.decimal.Decimals;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -36,7 +37,7 @@ class DecimalCodec implements Codec<BigDecimal> {
 
   @Override
   public void writeText(BigDecimal value, ByteSink out) {
-    Utf8.write(PlainText.of(value), out);
+    Utf8.write(PlainText.of(Decimals.unpadded(value)), out);
   }
 
   @Override

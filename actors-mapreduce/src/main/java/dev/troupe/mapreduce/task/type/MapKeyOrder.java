@@ -9,10 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Orders the keys of a map: by their own order, or else by their parts, as a record has none. */
-@InternalApi
 public enum MapKeyOrder implements Comparator<Object> {
   INSTANCE;
 

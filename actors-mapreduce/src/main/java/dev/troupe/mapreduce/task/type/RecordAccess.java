@@ -8,13 +8,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Objects;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes records of one class and reads their components. It switches from reflection to method
  * handles once the class is in heavy use: making handles would slow a command's start.
  */
-@InternalApi
 public final class RecordAccess {
   private static final int REFLECTIVE_CALLS = 500;
   private static final ClassValue<RecordAccess> ALL =

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * With which types a class implements a generic interface: {@code class Sum<K> implements
@@ -35,7 +34,6 @@ public final class TypeArguments {
   }
 
   /** A generic class with these arguments. */
-  @InternalApi
   public static Type generic(Class<?> raw, List<Type> arguments) {
     return new Generic(raw, arguments);
   }

@@ -3,13 +3,11 @@ package dev.troupe.mapreduce.task.type;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Whole numbers in as few bytes as they need, ordered by value: a first byte that says how many
  * follow, 128 more than that for numbers from 0 on, 127 less than that for negative ones.
  */
-@InternalApi
 public final class WholeNumbers {
 
   private static final int ZERO = 0x80;

@@ -41,7 +41,7 @@ class OrphanTest {
       Path folder = Path.of(args[0]);
       ChildSettings settings = ChildSettings.of(ConfigFactory.load());
       try (ProcessTaskRunner runner =
-          new ProcessTaskRunner(
+          TestRunners.of(
               folder.resolve("children"),
               settings,
               List.of(),

@@ -60,7 +60,7 @@ class ProcessTaskRunnerTest {
   @BeforeEach
   void start() throws IOException {
     input = Files.writeString(folder.resolve("input"), "good\nbad\nend");
-    runner = new ProcessTaskRunner(folder.resolve("children"), SETTINGS);
+    runner = TestRunners.of(folder.resolve("children"), SETTINGS);
     files = new SplitRun(runner, folder, 1 << 20);
   }
 

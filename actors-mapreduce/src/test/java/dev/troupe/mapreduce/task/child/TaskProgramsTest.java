@@ -41,7 +41,7 @@ class TaskProgramsTest {
 
   @BeforeEach
   void start() throws IOException {
-    runner = new ProcessTaskRunner(folder.resolve("children"), SETTINGS);
+    runner = TestRunners.of(folder.resolve("children"), SETTINGS);
     files = new SplitRun(runner, folder, 1 << 20);
   }
 

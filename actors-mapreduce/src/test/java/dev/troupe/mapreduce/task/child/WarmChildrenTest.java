@@ -82,7 +82,7 @@ class WarmChildrenTest {
     folder = Files.createDirectory(top.resolve("12:00"));
     ChildSettings settings = ChildSettings.of(ConfigFactory.parseResources("reference.conf"));
     runner =
-        new ProcessTaskRunner(
+        TestRunners.of(
             folder.resolve("children"),
             settings,
             List.of(),

@@ -13,7 +13,6 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -230,13 +229,23 @@ class CsvTest {
   }
 
   @Test
-  void aSpreadsheetsQuotesBetweenTabsAreReadAndWarnedOf() {
-    String sheet = "id\tnote\n1\t\"two\nlines\"\n";
-    assertThat(fields(sheet)).containsExactly("1/two\nlines");
-    assertThat(InputWarnings.of(new TreeMap<>(read(sheet.getBytes(UTF_8)).bad().counters())))
-        .singleElement()
-        .asString()
-        .contains("csv.quote=none");
+  void quotesBetweenTabsCountOnceTheFileHasNeededThem() {
+    for (String needed : List.of("two\nlines", "a\tb", "12\"")) {
+      String sheet = "id\tnote\n1\t\"" + needed.replace("\"", "\"\"") + "\"\n2\t\"Low\"\n";
+      assertThat(fields(sheet)).containsExactly("1/" + needed, "2/Low");
+    }
+    assertThat(fields("\"id\"\t\"note\"\n2\t\"Low\"\n")).containsExactly("2/Low");
+    assertThatThrownBy(() -> rows("id\tnote\n2\t\"Low\"\n", SKIP))
+        .hasMessageContainingAll("line 2", "csv.quote=none", "csv.quote=double");
+  }
+
+  @Test
+  void aDoubtfulOrRepeatedHeaderIsRefused() {
+    assertThatThrownBy(() -> rows("Oslo,250\nLima,100\n")).hasMessageContaining("looks like data");
+    String joined = "city,cents\nOslo,250\ncity,cents\n";
+    assertThatThrownBy(() -> rows(joined, "csv.header=true")).hasMessageContaining("repeats");
+    assertThat(fields(joined, "csv.repeated-header=skip")).containsExactly("Oslo/250");
+    assertThat(rows(joined, "csv.repeated-header=data")).hasSize(2);
   }
 
   @Test

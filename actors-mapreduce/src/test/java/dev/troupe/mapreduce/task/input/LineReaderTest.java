@@ -37,7 +37,7 @@ class LineReaderTest {
       Split split = new Split("/f", start, Math.min(file.length, start + splitBytes), file.length);
       LineCut cut = new LineCut(split, encoding, most);
       try (Lines reader =
-          new LineReader(SplitText.of(file, cut, random), split, encoding, most, bad)) {
+          new LineReader(SplitText.of(file, cut, random), split, encoding, most, bad, true)) {
         while (reader.next()) {
           assertThat(bytes(reader)).isEqualTo(reader.value().getBytes(UTF_8));
           lines.add(reader.value());
@@ -126,7 +126,7 @@ class LineReaderTest {
     TextEncoding encoding = TextEncoding.of(file, new Parameters(Map.of()));
     try (Lines reader =
         new LineReader(
-            new ByteArrayInputStream(file), new Split("/f", 0, 4, 4), encoding, 9, bad)) {
+            new ByteArrayInputStream(file), new Split("/f", 0, 4, 4), encoding, 9, bad, true)) {
       reader.keepMalformed();
       assertThat(reader.next()).isTrue();
       assertThat(bytes(reader)).containsExactly('a', 0xff);

@@ -54,7 +54,7 @@ class TextSplitTest {
           new Split("/in/file", start, Math.min(file.length, start + splitBytes), file.length);
       byte[] local = cut(file, new LineCut(split, encoding, MOST), piece);
       LineReader reader =
-          new LineReader(new ByteArrayInputStream(local), split, encoding, MOST, bad);
+          new LineReader(new ByteArrayInputStream(local), split, encoding, MOST, bad, true);
       while (reader.next()) {
         lines.add(reader.value());
         assertThat(reader.key()).isBetween(start - 3L, split.end() - 1);
@@ -130,7 +130,8 @@ class TextSplitTest {
   private static List<String> linesAndSkips(byte[] local, Split split) {
     BadInput lenient = new BadInput("f", true);
     TextEncoding utf8 = encoding(new byte[0], Map.of());
-    LineReader reader = new LineReader(new ByteArrayInputStream(local), split, utf8, MOST, lenient);
+    LineReader reader =
+        new LineReader(new ByteArrayInputStream(local), split, utf8, MOST, lenient, true);
     List<String> lines = new ArrayList<>();
     while (reader.next()) {
       lines.add(reader.key() + " " + reader.value());

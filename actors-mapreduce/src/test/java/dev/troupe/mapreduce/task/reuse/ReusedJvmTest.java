@@ -147,6 +147,8 @@ class ReusedJvmTest {
         List.of(
             "thread",
             "program",
+            "closed output",
+            "listing",
             "property",
             "property taken back",
             "merged property",

@@ -14,7 +14,6 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
@@ -65,14 +64,6 @@ class TimersTest {
     assertThat(leader.state()).isEqualTo(6);
     assertThat(log.replayed(TIMED).state()).isEqualTo(6);
     assertThat(log.replayed(TIMED).nextDeadline()).isEqualTo(Long.MAX_VALUE);
-  }
-
-  @Test
-  void noTimerStartsBeforeTheClusterVersionHasRisen() {
-    var held = new TypedMachine<>(TIMED, codec, TIMED.firstBytes(codec), () -> Optional.of("held"));
-    assertThat(log.commit(held, 0, new Add(1), once("a", new Add(1), 10))).containsExactly("held");
-    assertThat(log.replayed(TIMED).nextDeadline()).isEqualTo(Long.MAX_VALUE);
-    assertThat(held.state()).isEqualTo(1);
   }
 
   @Test

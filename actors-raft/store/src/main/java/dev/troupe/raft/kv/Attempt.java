@@ -8,9 +8,9 @@ import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * One run of a script or transaction of revision 6. Redis lacks the store's limits, so no client
- * expects to be stopped half-way: the first {@linkplain Refusals refusal} ends the run, and all its
- * changes are undone. The limits count and do not time, because all members must decide alike.
+ * One run of a script or transaction. Redis lacks the store's limits, so no client expects to be
+ * stopped half-way: the first {@linkplain Refusals refusal} ends the run, and all its changes are
+ * undone. The limits count and do not time, because all members must decide alike.
  */
 @InternalApi
 public final class Attempt {

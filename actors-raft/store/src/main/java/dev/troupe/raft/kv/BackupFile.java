@@ -25,9 +25,10 @@ import org.apache.pekko.annotation.InternalApi;
  * A backup of the store: a line that names the format, then in checksummed chunks the log time, the
  * number of keys, and a record for each key (length of key, length of value, deadline, key, value).
  * A collection has the length -1, and a {@link Fragment} as its value; a large one has several
- * records, between which others may stand. Format 1 has only strings of database 0. A backup says
- * nothing of nodes, so it fits any cluster.
+ * records, between which others may stand. The first of its formats has only strings of database 0.
+ * A backup says nothing of nodes, so it fits any cluster.
  */
+@InternalApi
 public final class BackupFile {
 
   private static final byte[] FORMAT_1 = "troupe-kv-backup 1\n".getBytes(US_ASCII);
@@ -71,7 +72,6 @@ public final class BackupFile {
    * @param item has the key as its clients know it, and for a collection an empty value
    * @param fragment null for a string
    */
-  @InternalApi
   public record Part(int database, Item item, Fragment fragment) {
     /** True if the key is whole with this part. */
     public boolean isLast() {
@@ -88,7 +88,6 @@ public final class BackupFile {
   }
 
   /** Gathers the records of a page. */
-  @InternalApi
   public static final class Records {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private int keys;
@@ -96,7 +95,6 @@ public final class BackupFile {
     /**
      * Adds a string, or a collection's elements from an index on. Returns the next; 0 at its end.
      */
-    @InternalApi
     public int add(Entry e, int from) {
       Fragment fragment =
           e.content instanceof Aggregate collection ? Fragment.of(collection, from) : null;
@@ -114,17 +112,14 @@ public final class BackupFile {
     }
 
     /** Counts a collection with its last fragment. */
-    @InternalApi
     public int keys() {
       return keys;
     }
 
-    @InternalApi
     public int size() {
       return out.size();
     }
 
-    @InternalApi
     public byte[] toBytes() {
       return out.toByteArray();
     }
@@ -180,7 +175,6 @@ public final class BackupFile {
   }
 
   /** Like {@link #read}, for all types and databases. */
-  @InternalApi
   public static Header readParts(InputStream in, Consumer<Part> consumer) throws IOException {
     byte[] format = in.readNBytes(FORMAT.length);
     if (!Arrays.equals(format, FORMAT) && !Arrays.equals(format, FORMAT_1)) {

@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A command is refused with an error; the connection lives on. */
+@InternalApi
 public final class CommandException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -31,7 +32,6 @@ public final class CommandException extends Exception {
     return new CommandException("ERR value is not an integer or out of range");
   }
 
-  @InternalApi
   public static CommandException wrongType() {
     return new CommandException(
         "WRONGTYPE Operation against a key holding the wrong kind of value");

@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.migration.Revision;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -8,7 +9,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * The numbered databases. A key of another database than 0 has a mark and that number before its
  * name, in commands and in the store alike. So locks, versions and deadlines need not know of
- * databases, and the keys of earlier releases are those of database 0.
+ * databases.
  */
 @InternalApi
 public final class Databases {
@@ -37,7 +38,7 @@ public final class Databases {
 
   /** Refuses a name that would be taken for a key of another database. */
   static void requireUnmarked(Words c, int argument) throws CommandException {
-    if (c.hasTypes()
+    if (c.has(Revision.COLLECTIONS)
         && c.length(argument) > MARK.length
         && c.firstByte(argument) == MARK[0]
         && of(c.bytes(argument)) != 0) {
@@ -72,7 +73,7 @@ public final class Databases {
   /** Reads the number of a database. */
   public static int number(Words c, int argument) throws CommandException {
     long number = c.integer(argument);
-    if (number < 0 || number >= (c.hasTypes() ? COUNT : 1)) {
+    if (number < 0 || number >= (c.has(Revision.COLLECTIONS) ? COUNT : 1)) {
       throw new CommandException("ERR DB index is out of range");
     }
     return (int) number;

@@ -7,6 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
  * and {@code \} before a character that is meant as it is. Bytes are compared, not characters. The
  * time is at most the product of the two lengths, whatever the pattern.
  */
+@InternalApi
 public final class Glob {
 
   private final byte[] pattern;
@@ -18,7 +19,6 @@ public final class Glob {
   }
 
   /** How many bytes of the pattern the last match has looked at. */
-  @InternalApi
   public long steps() {
     return steps;
   }

@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.stream.IntStream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -21,19 +22,10 @@ import org.apache.pekko.annotation.InternalApi;
 public final class KvCommand {
 
   /**
-   * The revision of the commands that this version applies. Revision 2 has more {@linkplain
-   * KvOp#revision operations}, and {@link #REVISED}; revision 3 has more operations, and {@link
-   * #SAME_SLOT}; revision 4 has {@link #STRICT}; revision 5 has collections, databases and
-   * messages; revision 6 has {@link #REVISION_6}. Propose none of them before all members of the
-   * group have it: their states would differ.
+   * Counts the changes of what commands do; {@code INFO} shows it as {@code command_revision}. Do
+   * not propose a command of a later one before the cluster version says that all members have it.
    */
   public static final int REVISION = 6;
-
-  /**
-   * Any command: keys whose deadline log time has reached are not there for it, also before their
-   * removal. EXPIRETIME rounds. Without it a command does exactly what it does in revision 1.
-   */
-  public static final int REVISED = 1 << 7;
 
   /** EVAL: the script is named by its SHA-1. */
   @InternalApi public static final int BY_DIGEST = 1;
@@ -43,24 +35,6 @@ public final class KvCommand {
 
   /** EVAL: the proposing node found the store full. */
   public static final int STORE_FULL = 1 << 2;
-
-  /**
-   * EVAL, from revision 3: in a store of several groups the script also reaches the undeclared keys
-   * in the slots of its declared ones, as in Redis Cluster.
-   */
-  public static final int SAME_SLOT = 1 << 3;
-
-  /**
-   * EVAL: the script gets the errors of {@link dev.troupe.raft.kv.syntax.Missing}, and no keys
-   * after a refused SELECT.
-   */
-  @InternalApi public static final int STRICT = 1 << 4;
-
-  /** EVAL: the script has the commands of revision 5 and wider limits, and is undone at a limit. */
-  @InternalApi public static final int TYPES = 1 << 5;
-
-  /** Scripts, transactions and commands on collections: the commands and limits of revision 6. */
-  @InternalApi public static final int REVISION_6 = 1 << 6;
 
   /** Of a command on collections: its reply may be large. */
   @InternalApi public static final int BULKY = 1 << 1;
@@ -152,11 +126,11 @@ public final class KvCommand {
   }
 
   /**
-   * Marks a script or transaction as one of {@link #REVISION_6}. The upper half of its first number
-   * then holds the memory that it may use, in MiB.
+   * Marks a script or transaction with {@link Revision#ATTEMPTS}. The upper half of its first
+   * number then holds the memory that it may use, in MiB.
    */
   @InternalApi
-  public static byte[] ofRevision6(byte[] command, long memoryBytes) {
+  public static byte[] asAttempt(byte[] command, long memoryBytes) {
     KvReader old = new KvReader();
     old.read(command);
     long mebibytes = Math.min(memoryBytes >> 20, Integer.MAX_VALUE);
@@ -164,9 +138,9 @@ public final class KvCommand {
     int rest = command.length - 2 - Varint.size(Varint.zigzag(old.wholeNumber()));
     byte[] marked = new byte[2 + Varint.size(number) + rest];
     marked[0] = command[0];
-    marked[1] = (byte) (command[1] | REVISION_6);
+    marked[1] = command[1];
     System.arraycopy(command, command.length - rest, marked, Varint.write(marked, 2, number), rest);
-    return marked;
+    return Revision.ATTEMPTS.mark(marked);
   }
 
   /** Encodes a command whose arguments are byte arrays. */

@@ -2,11 +2,13 @@ package dev.troupe.raft.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a {@link KvCommand} touches. Bytes that are no command touch nothing. */
+@InternalApi
 public final class KvFootprint {
   /** A key, and whether the command may need the bytes of its value. */
   public record Use(byte[] key, boolean readsValue) {}
@@ -79,7 +81,7 @@ public final class KvFootprint {
     runsScript = true;
     int before = keys.size();
     addKeys(ask, KvCommand.FIRST_SCRIPT_KEY, KvCommand.FIRST_SCRIPT_KEY + ask.number(), 1, true);
-    if (ask.has(KvCommand.SAME_SLOT)) {
+    if (ask.has(Revision.REACHES_SLOTS)) {
       keys.subList(before, keys.size()).forEach(use -> slots.add(Slots.of(use.key())));
     }
     if (ask.has(KvCommand.BY_DIGEST) && ask.count() > 1) {
@@ -131,7 +133,6 @@ public final class KvFootprint {
   }
 
   /** True if it, or a command of its transaction, is one on collections. */
-  @InternalApi
   public boolean isOfCollections() {
     return ofCollections;
   }

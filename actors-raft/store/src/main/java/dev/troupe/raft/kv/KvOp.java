@@ -50,62 +50,62 @@ public enum KvOp {
   EXEC(45, Kind.COMMAND),
 
   /** The number chooses the key. */
-  RANDOMKEY(13, Kind.BULKY_QUERY, 2),
-  TIME(14, Kind.QUERY, 2),
-  GETBIT(15, Kind.QUERY, 2),
-  LCS(16, Kind.BULKY_QUERY, 2),
-  DUMP(17, Kind.BULKY_QUERY, 2),
-  ENCODING(18, Kind.QUERY, 2),
-  REFCOUNT(19, Kind.QUERY, 2),
-  MEMORY(20, Kind.QUERY, 2),
-  SCRIPT_EXISTS(21, Kind.QUERY, 2),
-  RENAME(46, Kind.COMMAND, 2),
-  COPY(47, Kind.COMMAND, 2),
-  INCRBYFLOAT(48, Kind.COMMAND, 2),
-  SETBIT(49, Kind.COMMAND, 2),
-  RESTORE(50, Kind.COMMAND, 2),
+  RANDOMKEY(13, Kind.BULKY_QUERY),
+  TIME(14, Kind.QUERY),
+  GETBIT(15, Kind.QUERY),
+  LCS(16, Kind.BULKY_QUERY),
+  DUMP(17, Kind.BULKY_QUERY),
+  ENCODING(18, Kind.QUERY),
+  REFCOUNT(19, Kind.QUERY),
+  MEMORY(20, Kind.QUERY),
+  SCRIPT_EXISTS(21, Kind.QUERY),
+  RENAME(46, Kind.COMMAND),
+  COPY(47, Kind.COMMAND),
+  INCRBYFLOAT(48, Kind.COMMAND),
+  SETBIT(49, Kind.COMMAND),
+  RESTORE(50, Kind.COMMAND),
   /**
    * A script. Its arguments are the limits of its commands, its source or digest, as many keys as
    * the number says, and its own arguments.
    */
-  EVAL(51, Kind.COMMAND, 2),
-  SCRIPT_LOAD(52, Kind.COMMAND, 2),
-  SCRIPT_FLUSH(53, Kind.COMMAND, 2),
+  EVAL(51, Kind.COMMAND),
+  SCRIPT_LOAD(52, Kind.COMMAND),
+  SCRIPT_FLUSH(53, Kind.COMMAND),
 
   /** How many keys a slot has. The number is the slot. */
-  COUNT_IN_SLOT(22, Kind.QUERY, 3),
+  COUNT_IN_SLOT(22, Kind.QUERY),
   /**
    * Some keys of a slot. The number is the slot, the second how many at most; the argument is the
    * largest reply, as four bytes.
    */
-  KEYS_IN_SLOT(23, Kind.BULKY_QUERY, 3),
+  KEYS_IN_SLOT(23, Kind.BULKY_QUERY),
   /** A query on collections. Its arguments are its words, the number is the largest reply. */
   @InternalApi
-  COLLECTION_QUERY(24, Kind.QUERY, 5),
+  COLLECTION_QUERY(24, Kind.QUERY),
   /** Like {@link #COLLECTION_QUERY}, for a command that may write or publish. */
   @InternalApi
-  COLLECTION_WRITE(54, Kind.COMMAND, 5),
+  COLLECTION_WRITE(54, Kind.COMMAND),
   /** The messages and hints of a group from a position on. */
   @InternalApi
-  FEED(25, Kind.BULKY_QUERY, 5),
+  FEED(25, Kind.BULKY_QUERY),
   /** For each database, its keys and how many of them expire. */
   @InternalApi
-  DATABASES(26, Kind.QUERY, 5),
+  DATABASES(26, Kind.QUERY),
   /** Answers with its argument; it stands for a command that another group executes. */
   @InternalApi
-  REPLY(27, Kind.QUERY, 5),
+  REPLY(27, Kind.QUERY),
   /** The setting {@code notify-keyspace-events}. */
   @InternalApi
-  KEY_EVENTS(28, Kind.QUERY, 5),
+  KEY_EVENTS(28, Kind.QUERY),
   /** Changes that setting to the number. */
   @InternalApi
-  SET_KEY_EVENTS(55, Kind.COMMAND, 5),
+  SET_KEY_EVENTS(55, Kind.COMMAND),
   /**
    * A node's {@linkplain dev.troupe.raft.kv.events.SubscriberCounts#report report} of its
    * subscribers.
    */
   @InternalApi
-  SUBSCRIBERS(63, Kind.COMMAND, 6);
+  SUBSCRIBERS(63, Kind.COMMAND);
 
   private enum Kind {
     QUERY,
@@ -123,21 +123,10 @@ public enum KvOp {
 
   private final int code;
   private final Kind kind;
-  private final int revision;
 
   KvOp(int code, Kind kind) {
-    this(code, kind, 1);
-  }
-
-  KvOp(int code, Kind kind, int revision) {
-    this.revision = revision;
     this.code = code;
     this.kind = kind;
-  }
-
-  /** The first {@link KvCommand#REVISION} that has it. */
-  public int revision() {
-    return revision;
   }
 
   boolean runsCommands() {

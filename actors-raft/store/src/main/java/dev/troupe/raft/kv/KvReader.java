@@ -1,5 +1,6 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,14 +90,18 @@ public final class KvReader {
     return isAttempt() ? (int) number : number;
   }
 
-  /** The first number as it is encoded: see {@link KvCommand#ofRevision6}. */
+  public boolean has(Revision change) {
+    return has(change.flag());
+  }
+
+  /** The first number as it is encoded: see {@link KvCommand#asAttempt}. */
   public long wholeNumber() {
     return number;
   }
 
   /** True for a script or transaction that runs as an {@link Attempt}. */
   public boolean isAttempt() {
-    return has(KvCommand.REVISION_6) && op.runsCommands();
+    return has(Revision.ATTEMPTS) && op.runsCommands();
   }
 
   public long memoryBytes() {

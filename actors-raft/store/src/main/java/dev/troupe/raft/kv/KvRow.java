@@ -14,6 +14,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param version as {@link KvOp#WATCH} tells it
  * @param collection null for a string; internal to Troupe
  */
+@InternalApi
 @Growing
 public record KvRow(byte[] value, long deadline, long version, Aggregate collection)
     implements KryoMessage {
@@ -43,7 +44,6 @@ public record KvRow(byte[] value, long deadline, long version, Aggregate collect
             new byte[0], deadline, version, collection == null ? null : collection.emptied());
   }
 
-  @InternalApi
   public KvRow withDeadline(long other) {
     return new KvRow(value, other, version, collection);
   }

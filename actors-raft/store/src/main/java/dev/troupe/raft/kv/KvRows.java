@@ -16,6 +16,7 @@ import org.apache.pekko.annotation.InternalApi;
  * A {@link KvStateMachine} by rows and slots, for a state machine around it that moves keys between
  * groups. It belongs to that machine's thread. The caller counts the versions, which must grow.
  */
+@InternalApi
 public record KvRows(KvStateMachine machine) {
   private static final int PAGE_KEYS = 2_048;
   private static final int PAGE_BYTES = 128 << 10;
@@ -66,7 +67,6 @@ public record KvRows(KvStateMachine machine) {
   }
 
   /** Clears the slots in one database, or in all if it is negative. */
-  @InternalApi
   public void clear(int database, int fromSlot, int toSlot, long version) {
     store().versions().at(version);
     IntStream.range(0, Databases.COUNT)
@@ -109,13 +109,11 @@ public record KvRows(KvStateMachine machine) {
   }
 
   /** True for a collection that a page does not count, so that it must travel in fragments. */
-  @InternalApi
   public static boolean isLarge(Aggregate collection) {
     return collection.bytes() > PAGE_BYTES;
   }
 
   /** Sets the deadline of a key that is there, without a change that WATCH would see. */
-  @InternalApi
   public void setDeadline(byte[] name, long deadline) {
     Key key = new Key().set(name);
     Entry entry = store().find(key);
@@ -123,18 +121,15 @@ public record KvRows(KvStateMachine machine) {
   }
 
   /** Publishes the messages of a run on a {@link KvScratch}. */
-  @InternalApi
   public void publish(List<FeedEvent> messages) {
     messages.forEach(store().feed()::add);
   }
 
   /** The setting {@code notify-keyspace-events}, as bits. */
-  @InternalApi
   public int keyEvents() {
     return store().feed().keyEvents();
   }
 
-  @InternalApi
   public void setKeyEvents(int classes) {
     store().feed().setKeyEvents(classes);
   }

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a command on rows that were read elsewhere, and keeps nothing. For one thread. */
+@InternalApi
 public final class KvScratch {
   private final KvStateMachine machine;
   private final Store store;
@@ -63,7 +64,6 @@ public final class KvScratch {
   }
 
   /** The messages of the last run, which nobody has got. */
-  @InternalApi
   public List<FeedEvent> messages() {
     return messages;
   }

@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.command.Invocation;
 import dev.troupe.raft.kv.events.FeedPage;
 import dev.troupe.raft.kv.keyspace.SlotTable;
 import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.scripting.Scripts;
 import dev.troupe.raft.kv.snapshot.BackupViews;
 import dev.troupe.raft.kv.snapshot.KvSnapshot;
@@ -101,18 +102,18 @@ public final class KvStateMachine implements StateMachine {
         .reset(
             isCommand
                 && (reader.isAttempt()
-                    || (reader.op().isOfCollections() && reader.has(KvCommand.REVISION_6))));
+                    || (reader.op().isOfCollections() && reader.has(Revision.MEASURED_LIMITS))));
     return isCommand;
   }
 
   /** Log time never goes back, so a key that it hides is hidden from all later commands too. */
   private long hiddenUntil(KvReader command) {
-    return command.has(KvCommand.REVISED) ? time : Store.HIDE_NOTHING;
+    return command.has(Revision.HIDES_DUE_KEYS) ? time : Store.HIDE_NOTHING;
   }
 
   private byte[] apply() {
     if (reader.op() == KvOp.BACKUP) { // a reply from the log must be the same on all members
-      return reader.has(KvCommand.REVISED) ? BackupViews.AMONG_WRITES : KvErrors.MALFORMED;
+      return reader.has(Revision.HIDES_DUE_KEYS) ? BackupViews.AMONG_WRITES : KvErrors.MALFORMED;
     }
     if (reader.op() == KvOp.FEED) {
       return KvErrors.MALFORMED; // each member keeps other events
@@ -201,7 +202,7 @@ public final class KvStateMachine implements StateMachine {
     if (op == null) {
       return false;
     } else if (op.runsCommands() || op == KvOp.FLUSH) {
-      return op == KvOp.FLUSH || (command[1] & KvCommand.REVISION_6) != 0;
+      return op == KvOp.FLUSH || Revision.ATTEMPTS.isIn(command[1]);
     }
     return op.isOfCollections()
         && (command[1] & Invocation.UNBOUNDED) != 0

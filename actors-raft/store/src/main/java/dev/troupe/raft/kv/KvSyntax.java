@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.command.CollectionCommands;
 import dev.troupe.raft.kv.command.Command;
 import dev.troupe.raft.kv.command.Invocation;
 import dev.troupe.raft.kv.command.KeySpec;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.KeySyntax;
 import dev.troupe.raft.kv.syntax.ScriptSyntax;
 import dev.troupe.raft.kv.syntax.SetSyntax;
@@ -17,8 +18,9 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * The commands of the store by their names in Redis, and how their words become a {@link
  * KvCommand}. Scripts use this table while an entry is applied. So a change here changes what a log
- * means, and needs a new {@link KvCommand#REVISION}.
+ * means, and needs a new {@link Revision}.
  */
+@InternalApi
 public final class KvSyntax {
 
   /** Checks the words of a command, whose number fits its arity, and encodes them. */
@@ -62,11 +64,12 @@ public final class KvSyntax {
   }
 
   /** Null if the store has no such command. */
-  @InternalApi
   public static Form find(Words command) {
     String name = command.excerpt(0).toLowerCase(Locale.ROOT);
     Command later = CollectionCommands.named(name);
-    return later == null || command.hasTypes() && later.isServedTo(command) ? ALL.get(name) : null;
+    return later == null || command.has(Revision.COLLECTIONS) && later.isServedTo(command)
+        ? ALL.get(name)
+        : null;
   }
 
   private static void readers() {

@@ -2,15 +2,12 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.raft.kv.keyspace.ExpiringKeys;
 import dev.troupe.raft.kv.keyspace.KeyCounts;
 import dev.troupe.raft.kv.keyspace.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.annotation.InternalApi;
@@ -30,7 +27,7 @@ public final class KvUsage {
 
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong peakBytes = new AtomicLong();
-  private final AtomicReference<ExpiringKeys> expiring = new AtomicReference<>(new ExpiringKeys());
+  private final AtomicLong expiring = new AtomicLong();
   private final AtomicLong hits = new AtomicLong();
   private final AtomicLong misses = new AtomicLong();
   private final AtomicLong expired = new AtomicLong();
@@ -38,7 +35,6 @@ public final class KvUsage {
   private final AtomicLong refusals = new AtomicLong();
   private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
   private volatile Figures mirrored;
-  private volatile long[] expiringOfAll;
   private volatile double largestShare = 1;
   private volatile Supplier<Optional<String>> noRoom = Optional::empty;
 
@@ -56,29 +52,18 @@ public final class KvUsage {
 
   /** Of this node's own members, with its limit. */
   public Figures figures(long maxBytes) {
-    return new Figures(
-        ownBytes(), ownPeakBytes(), maxBytes, ownExpiring(slot -> true), expired(), scripts());
-  }
-
-  /** Of this node's own members: how many keys of each shard have a deadline. */
-  @InternalApi
-  public long[] expiringByShard() {
-    long[] counts = new long[Slots.COUNT / ExpiringKeys.BLOCK];
-    expiring.get().addTo(counts);
-    parts.forEach(part -> part.expiring.get().addTo(counts));
-    return counts;
+    return new Figures(ownBytes(), ownPeakBytes(), maxBytes, expiring(), expired(), scripts());
   }
 
   /**
    * On a node that holds only some keys: shows the bytes and the limit of the fullest node from now
-   * on, and the deadlines of all.
+   * on.
    *
    * @param largestShare of all slots, the most that one node has
    */
   @InternalApi
-  public void mirror(Figures fullest, long[] expiringByShard, double largestShare) {
+  public void mirror(Figures fullest, double largestShare) {
     mirrored = fullest;
-    expiringOfAll = expiringByShard.clone();
     this.largestShare = largestShare;
   }
 
@@ -141,23 +126,9 @@ public final class KvUsage {
     return peakBytes.get() + ofParts(KvUsage::peakBytes);
   }
 
-  /** How many keys have a deadline, as of the same command. */
+  /** How many keys of this node's members have a deadline, as of the same command. */
   public long expiring() {
-    return expiring(slot -> true);
-  }
-
-  /** The same of some shards: of each 256 slots whose first one is wanted. */
-  public long expiring(IntPredicate slots) {
-    long[] ofAll = expiringOfAll;
-    if (ofAll != null) {
-      return ExpiringKeys.sum(slots, block -> ofAll[block]);
-    }
-    Figures told = mirrored;
-    return told == null ? ownExpiring(slots) : told.expiring();
-  }
-
-  private long ownExpiring(IntPredicate slots) {
-    return expiring.get().in(slots) + ofParts(part -> part.expiring(slots));
+    return expiring.get() + ofParts(KvUsage::expiring);
   }
 
   /** Keys that reads have found at this member. */
@@ -201,6 +172,6 @@ public final class KvUsage {
     scripts.setRelease(store.scripts().size());
     peakBytes.setRelease(Math.max(peakBytes.getPlain(), store.bytes()));
     bytes.setRelease(store.bytes());
-    expiring.setRelease(store.expiringBySlot());
+    expiring.setRelease(store.expiring());
   }
 }

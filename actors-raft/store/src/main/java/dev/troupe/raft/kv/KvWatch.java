@@ -2,12 +2,14 @@ package dev.troupe.raft.kv;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The reply to {@link KvOp#WATCH}: a bulk string with 8 bytes for each key, its version. A version
  * is the same only as long as nothing has changed the key; it says nothing else, and goes as it is
  * into the conditions of {@link KvOp#EXEC}.
  */
+@InternalApi
 public final class KvWatch {
 
   private static final int BYTES = Long.BYTES;

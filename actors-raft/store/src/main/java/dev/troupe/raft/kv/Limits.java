@@ -1,15 +1,16 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.migration.Revision;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Refuses what is too large for the store, and names the limit. */
+@InternalApi
 public final class Limits {
 
   private static final int FURTHER_FIELDS_BYTES = 384 << 10;
 
   private Limits() {}
 
-  @InternalApi
   public static void key(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxKeyBytes()) {
       throw over("key", "max-key-bytes", limits.maxKeyBytes());
@@ -24,7 +25,6 @@ public final class Limits {
     }
   }
 
-  @InternalApi
   public static void value(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxValueBytes()) {
       throw over("value", "max-value-bytes", limits.maxValueBytes());
@@ -32,7 +32,6 @@ public final class Limits {
   }
 
   /** Checks a command on collections, whose elements must fit a log entry later, too. */
-  @InternalApi
   public static void words(Words c, int[] keys, KvSettings limits) throws CommandException {
     for (int key : keys) {
       key(c, key, limits);
@@ -50,14 +49,12 @@ public final class Limits {
   }
 
   /** The most bytes of a stream's entry, which no move of a shard and no backup can divide. */
-  @InternalApi
   public static int indivisible(Words c, KvSettings limits) {
-    return c.isInScript() && !c.hasRevision6()
+    return c.isInScript() && !c.has(Revision.MEASURED_LIMITS)
         ? limits.maxCommandBytes()
         : Math.min(limits.maxCommandBytes(), limits.maxValueBytes() + FURTHER_FIELDS_BYTES);
   }
 
-  @InternalApi
   public static CommandException over(String what, String key, int limit) {
     return CommandException.refusal(
         "ERR the " + what + " is over the limit troupe.kv." + key + " = " + limit);

@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.events.KeyEvents;
 import dev.troupe.raft.kv.keyspace.SlotTable.Entry;
 import dev.troupe.raft.kv.keyspace.Store;
 import dev.troupe.raft.kv.keyspace.WrongTypeException;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
@@ -264,7 +265,8 @@ public final class Queries {
       return NO_DEADLINE;
     }
     if (ask.has(KvCommand.DEADLINE)) {
-      long seconds = ask.has(KvCommand.REVISED) ? rounded(entry.deadline) : entry.deadline / 1000;
+      long seconds =
+          ask.has(Revision.HIDES_DUE_KEYS) ? rounded(entry.deadline) : entry.deadline / 1000;
       return ask.has(KvCommand.SECONDS) ? seconds : entry.deadline;
     }
     long left = Math.max(1, entry.deadline - time); // it is there until the log says otherwise

@@ -6,6 +6,7 @@ import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Steps through a reply in version 3 of the protocol, from one element to the next. */
+@InternalApi
 public final class ReplyWalk {
 
   private final byte[] reply;
@@ -28,13 +29,11 @@ public final class ReplyWalk {
   }
 
   /** The bytes of a bulk string. */
-  @InternalApi
   public static byte[] text(byte[] bulk) {
     return texts(bulk).get(0);
   }
 
   /** The bulk strings and doubles in a reply, at any depth. */
-  @InternalApi
   public static List<byte[]> texts(byte[] reply) {
     List<byte[]> texts = new ArrayList<>();
     for (ReplyWalk walk = new ReplyWalk(reply); !walk.isAtEnd(); ) {

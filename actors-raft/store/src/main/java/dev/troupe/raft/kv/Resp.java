@@ -10,6 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Replies in the encoding of the Redis protocol, version 3. The arrays that it returns may be
  * shared and must not be changed.
  */
+@InternalApi
 public final class Resp {
 
   /** Done. */
@@ -128,7 +129,6 @@ public final class Resp {
   }
 
   /** True for null, also in the form of an array that some replies have for clients of RESP2. */
-  @InternalApi
   public static boolean isNull(byte[] reply) {
     return reply[0] == '_' || (reply[0] == '*' && reply[1] == '-');
   }

@@ -3,8 +3,10 @@ package dev.troupe.raft.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Turns a reply in version 3 of the protocol into version 2, as Redis would have written it. */
+@InternalApi
 public final class Resp2 {
 
   private static final byte[] NULL = "$-1\r\n".getBytes(ISO_8859_1);

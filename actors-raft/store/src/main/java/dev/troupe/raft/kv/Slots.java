@@ -1,10 +1,13 @@
 package dev.troupe.raft.kv;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * The 16,384 slots that Redis Cluster divides its keys into: CRC16 (XMODEM) of the key, or of its
  * hash tag, the part between the first '{' and the next '}' if that is not empty. Shards are ranges
  * of these slots.
  */
+@InternalApi
 public final class Slots {
 
   public static final int COUNT = 16_384;

@@ -91,7 +91,7 @@ final class Transaction {
     return reply;
   }
 
-  /** Before revision 6 a refused command fails alone. */
+  /** Outside an {@link Attempt} a refused command fails alone. */
   private byte[] execute(long room) {
     switch (one.op()) {
       case WATCH, EXEC, EXEC_QUERIES:

@@ -1,8 +1,10 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.raft.kv.migration.Revision;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A command as a client or a script says it. Argument 0 is its name. */
+@InternalApi
 public interface Words extends KvCommand.Arguments {
 
   /** The number of arguments, with the name. */
@@ -20,38 +22,27 @@ public interface Words extends KvCommand.Arguments {
   /** A random number; in a script the same on each member. */
   long random();
 
-  /** True if the commands of revision 5 are served. */
-  @InternalApi
-  default boolean hasTypes() {
-    return false;
-  }
-
-  /** True if the commands and limits of revision 6 are served. */
-  @InternalApi
-  default boolean hasRevision6() {
-    return false;
+  /** False for a change that the log entry behind these words does not ask for. */
+  default boolean has(Revision change) {
+    return true;
   }
 
   /** The first byte of an argument that has one. */
-  @InternalApi
   default byte firstByte(int argument) {
     return (byte) excerpt(argument).charAt(0);
   }
 
   /** The database that is selected. */
-  @InternalApi
   default int database() {
     return 0;
   }
 
   /** True if the reply is read as RESP2. */
-  @InternalApi
   default boolean isResp2() {
     return false;
   }
 
   /** True if a script says it, so that each member reads it anew from the log. */
-  @InternalApi
   default boolean isInScript() {
     return false;
   }

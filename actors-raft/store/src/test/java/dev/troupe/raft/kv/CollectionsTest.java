@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.events.FeedPage;
+import dev.troupe.raft.kv.migration.Revision;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,11 +60,16 @@ class CollectionsTest {
     List<byte[]> all = new ArrayList<>(List.of(limits, source.getBytes(ISO_8859_1)));
     Collections.addAll(all, Kv.bytes(arguments));
     return KvCommand.encode(
-        KvOp.EVAL, KvCommand.REVISED | KvCommand.STRICT | flags, 0, 0, all.toArray(byte[][]::new));
+        KvOp.EVAL,
+        Revision.HIDES_DUE_KEYS.flag() | Revision.STRICT_ERRORS.flag() | flags,
+        0,
+        0,
+        all.toArray(byte[][]::new));
   }
 
   private static byte[] command(String line) {
-    return script(KvCommand.TYPES, "return redis.pcall(unpack(ARGV))", line.split(" ", -1));
+    return script(
+        Revision.COLLECTIONS.flag(), "return redis.pcall(unpack(ARGV))", line.split(" ", -1));
   }
 
   private String apply(byte[] command) {
@@ -75,7 +81,7 @@ class CollectionsTest {
   }
 
   private String eval(String source) {
-    return apply(script(KvCommand.TYPES, source));
+    return apply(script(Revision.COLLECTIONS.flag(), source));
   }
 
   private static byte[] any(Random random) {

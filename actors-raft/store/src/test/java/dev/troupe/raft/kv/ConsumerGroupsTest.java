@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.command.Rebuild;
 import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.Fragment;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumer groups in the machine: their copies, their memory, and the logs of revision 5. */
 class ConsumerGroupsTest {
-  private static final int TODAY = KvCommand.TYPES | KvCommand.REVISION_6;
+  private static final int TODAY = Revision.COLLECTIONS.flag() | Revision.ATTEMPTS.flag();
   private static final String CALL = "return redis.pcall(unpack(ARGV))";
 
   /** A number behind # is the bound of a random one. */
@@ -136,8 +137,9 @@ class ConsumerGroupsTest {
   @Test
   void entriesOfRevision5CountNothingAndKnowNoGroups() {
     Stream.of("XADD x 1 f v", "XADD x 2 f v", "XDEL x 1", "XSETID x 3 ENTRIESADDED 9")
-        .forEach(line -> apply(command(KvCommand.TYPES, line)));
-    assertThat(apply(command(KvCommand.TYPES, "XGROUP CREATE x g 0"))).startsWith("-UNSUPPORTED");
+        .forEach(line -> apply(command(Revision.COLLECTIONS.flag(), line)));
+    assertThat(apply(command(Revision.COLLECTIONS.flag(), "XGROUP CREATE x g 0")))
+        .startsWith("-UNSUPPORTED");
     assertThat(Fragment.whole(stream()).toBytes()).as("the type, and four marks").startsWith(5, 4);
     ask("XADD x MAXLEN 1 4 f v");
     assertThat(shown("x")).contains("entries-added :2");

@@ -3,6 +3,7 @@ package dev.troupe.raft.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Keys whose deadline has come, and that are not removed yet. */
 class DueKeysTest {
 
-  private static final int REVISED = KvCommand.REVISED;
+  private static final int REVISED = Revision.HIDES_DUE_KEYS.flag();
   private final Kv kv = new Kv();
 
   private static byte[] command(KvOp op, String... arguments) {

@@ -141,7 +141,7 @@ final class FrangipaniBackup implements FileService {
         pieces);
   }
 
-  /** Null if there are none, so that an earlier release can read a list without any. */
+  /** Null if there are none, so that the list omits the field. */
   private List<Xattr> xattrs(String path) {
     List<Xattr> all = new ArrayList<>();
     snapshot

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -38,7 +37,6 @@ import org.apache.pekko.util.ByteString;
  * GFS in a backup. A piece is a chunk: that of a snapshot never changes under its handle. Of a file
  * of records it has the records, each behind its length in four bytes, the high one first.
  */
-@InternalApi
 public final class GfsBackup implements FileService {
   private static final int PAGE = 1_000;
   private static final int ATTEMPTS = 5;

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The quotas of GFS in a backup. Each is an extended attribute of its folder, with the limits on
- * bytes and files as two decimal numbers, so a release without quotas still restores the folder.
+ * bytes and files as two decimal numbers.
  */
 final class QuotaBackup {
   private static final String NAME = "troupe.quota";

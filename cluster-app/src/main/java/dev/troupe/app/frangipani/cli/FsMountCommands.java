@@ -104,10 +104,6 @@ final class FsMountCommands {
         description = "Admit other accounts, as a mount of root always does.")
     private boolean allowOther;
 
-    @Option(names = "--shared-mmap", hidden = true, description = "Has no effect.")
-    @SuppressWarnings("unused") // scripts pass it
-    private boolean sharedMmap;
-
     @Override
     int work(MountPoint point, MountLosses losses) throws IOException, InterruptedException {
       point.prepare();

@@ -5,7 +5,6 @@ import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.NameCommands;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.gfs.GfsConnection;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Option;
       "Paths to read may have *, ?, [abc], {a,b} and **/ as in a shell; quote them.",
       "cat and get read the records of a file that append has written."
     })
-@InternalApi
 public class GfsCommand extends FileCommand.Group {
 
   /** With all its commands. */

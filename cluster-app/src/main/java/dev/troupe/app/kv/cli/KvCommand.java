@@ -2,7 +2,6 @@ package dev.troupe.app.kv.cli;
 
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.StoreOptions;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +28,6 @@ import picocli.CommandLine.Mixin;
       KvCommands.Keys.class,
       KvCommands.Ttl.class,
     })
-@InternalApi
 public final class KvCommand extends CommandGroup {
 
   @Mixin private final StoreOptions options;

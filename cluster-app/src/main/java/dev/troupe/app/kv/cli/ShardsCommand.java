@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +33,6 @@ import picocli.CommandLine.ScopeType;
           + "ends only the wait."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]")
-@InternalApi
 public final class ShardsCommand extends ClusterCommand {
 
   @Option(
@@ -84,7 +82,7 @@ public final class ShardsCommand extends ClusterCommand {
       description = {
         "Lets each group but kv live on a few of all nodes, so that more nodes hold more keys.",
         "Nodes without a vote then hold keys too. It cannot be undone, and it begins the "
-            + "limits of the first join. Nodes of earlier versions must not run afterwards."
+            + "limits of the first join."
       })
   int spread(
       @Option(

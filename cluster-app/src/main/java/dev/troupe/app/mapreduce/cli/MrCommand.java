@@ -5,7 +5,6 @@ import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,7 +20,6 @@ import picocli.CommandLine.Mixin;
       "The output folder must not exist. It appears at the end, with files part-*.",
       "Ctrl-C ends the job, unless it was started with --background."
     })
-@InternalApi
 public class MrCommand extends CommandGroup {
 
   /** With all its commands. */

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.cluster.JobSubmission;
+import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.jobs.Grep;
@@ -25,15 +26,12 @@ import dev.troupe.mapreduce.jobs.PageRank;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.jobs.UrlCount;
 import dev.troupe.mapreduce.jobs.WordCount;
-import dev.troupe.mapreduce.pipeline.Inputs;
-import dev.troupe.mapreduce.pipeline.Pipeline;
-import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputNotes;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.where.Comparison;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -80,6 +78,13 @@ final class MrJobCommands {
     private String mode;
 
     @Option(
+        names = "--where",
+        paramLabel = "CONDITION",
+        description =
+            "The folders that the run writes, such as day=2026-12-01 or 'day>=2026-12-01'. A row outside them fails it, and replace-folders replaces all of them.")
+    private final List<String> range = new ArrayList<>();
+
+    @Option(
         names = "--key",
         paramLabel = "KEY",
         description =
@@ -111,6 +116,7 @@ final class MrJobCommands {
       return background
           || mode != null
           || key != null
+          || !range.isEmpty()
           || Stream.of(WriteMode.PARAMETER, JobKey.NAME).anyMatch(parameters::containsKey);
     }
 
@@ -121,6 +127,12 @@ final class MrJobCommands {
           throw new ParameterException(spec.commandLine(), "--mode: " + WriteMode.unknown(mode));
         }
         parameters.put(WriteMode.PARAMETER, mode);
+      }
+      for (int i = 0; i < range.size(); i++) {
+        if (!Comparison.isOne(range.get(i))) {
+          throw new ParameterException(spec.commandLine(), Comparison.usage(range.get(i)));
+        }
+        parameters.put(RunRange.PARAMETER + ".flag-" + (i + 1), range.get(i));
       }
       SourcesAndTarget.check(spec, request.paths());
       if (key != null && !key.equals(parameters.computeIfAbsent(JobKey.NAME, name -> key))) {
@@ -143,30 +155,19 @@ final class MrJobCommands {
       if (json) {
         System.setOut(System.err); // for what the job's own code prints
       }
-      try (JobLoader loader = loaderOf(request)) {
+      try (JobLoader loader = JobLoader.of(request.jars())) {
         Optional<Chain> chain = chainOf(request, loader);
         JobStatus ended = LocalJob.run(request, chain, loader, sideFiles(), parameters);
-        return told(warned(noted(ended), loader));
+        return told(noted(ended));
       } finally {
         System.setOut(stdout);
       }
-    }
-
-    private JobLoader loaderOf(JobRequest request) {
-      return JobLoader.of(request.jars())
-          .warningsTo(text -> err().append("warning: " + text + System.lineSeparator()).flush());
     }
 
     /** Says what the planner has left out of the input. */
     private JobStatus noted(JobStatus job) {
       InputNotes.lines(job.counters()).forEach(err()::println);
       err().flush();
-      return job;
-    }
-
-    /** Says what the tasks have found doubtful in the input. */
-    private static JobStatus warned(JobStatus job, JobLoader loader) {
-      InputWarnings.of(job.counters()).forEach(loader::warnOnce);
       return job;
     }
 
@@ -194,16 +195,13 @@ final class MrJobCommands {
     @Override
     int speak(JobClient client) throws IOException, InterruptedException {
       JobRequest request = resolved(checkedRequest(), client);
-      try (JobLoader loader = loaderOf(request)) {
+      try (JobLoader loader = JobLoader.of(request.jars())) {
         Optional<Chain> chain = chainOf(request, loader);
         if (!background) {
           parameters.putAll(new JobStart(client).unconfirmed(request, sideFiles(), parameters));
         }
         boolean drivesChain =
             chain.isPresent() && !background && !parameters.containsKey(JobKey.NAME);
-        if (!drivesChain && !json && chain.orElse(null) instanceof Pipeline pipeline) {
-          warnOf(pipeline, request, loader);
-        }
         return drivesChain
             ? run(client, chain.get(), request, loader)
             : run(client, request, loader);
@@ -221,20 +219,6 @@ final class MrJobCommands {
           request.job(), request.jars(), request.paths().stream().map(client::resolve).toList());
     }
 
-    /** Nobody sees what the pipeline's driver prints before its first task. */
-    private void warnOf(Pipeline pipeline, JobRequest request, JobLoader loader) {
-      var given = new dev.troupe.mapreduce.api.Parameters(parameters);
-      try {
-        loader
-            .<ReviewedPlan, RuntimeException, RuntimeException>call(
-                request.job(), () -> Inputs.plan(pipeline, request.inputs().size(), given))
-            .warnings()
-            .forEach(loader::warnOnce);
-      } catch (InvalidJobException e) {
-        // The driver decides, since define may need something that only its node has.
-      }
-    }
-
     private int run(JobClient client, Chain chain, JobRequest request, JobLoader loader)
         throws IOException, InterruptedException {
       sayPage(client.page().map(JobsPanel::address));
@@ -243,12 +227,11 @@ final class MrJobCommands {
       Thread stop = new Thread(() -> stop(command, cleanedUp), "troupe-chain-stop");
       Runtime.getRuntime().addShutdownHook(stop);
       try {
-        JobSubmission.Watch watch =
-            step -> warned(new JobWatch(client, err()).untilEnd(noted(step)), loader);
+        JobSubmission.Watch watch = step -> new JobWatch(client, err()).untilEnd(noted(step));
         JobStatus last =
             new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch);
         boolean hadNoStep = last.counters().containsKey(TableCommit.REPEATED);
-        return confirmed(client, hadNoStep ? noted(last) : warned(last, loader));
+        return confirmed(client, hadNoStep ? noted(last) : last);
       } catch (InterruptedException e) {
         err().println("\ntroupe: the chain was ended");
         err().flush();
@@ -297,7 +280,7 @@ final class MrJobCommands {
         if (InputNotes.lines(begun.counters()).isEmpty()) {
           noted(last); // a chain has them only now
         }
-        return guard.isEnding() ? ExitCode.FAILED : confirmed(client, warned(last, loader));
+        return guard.isEnding() ? ExitCode.FAILED : confirmed(client, last);
       }
     }
 

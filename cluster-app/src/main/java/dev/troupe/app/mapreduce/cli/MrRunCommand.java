@@ -203,8 +203,6 @@ final class MrRunCommand extends MrJobCommands.Start {
         throw new InvalidJobException("--explain needs a Pipeline, and " + name + " is none");
       }
       ReviewedPlan reviewed = plan(pipeline, request.inputs().size(), loader);
-      reviewed.warnings().forEach(text -> err().println("warning: " + text));
-      err().flush();
       List<String> lines = reviewed.plan().explain(request.inputs());
       if (json) {
         ObjectNode plan = JsonNodeFactory.instance.objectNode();

@@ -3,6 +3,7 @@ package dev.troupe.app.mapreduce.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.JobEntry;
 import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobWatch;
 import dev.troupe.app.ops.Json;
@@ -10,13 +11,11 @@ import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.chain.ChainJob;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,6 +28,11 @@ final class MrStatusCommands {
 
   /** One job, as people read it. */
   static void print(PrintWriter out, JobStatus job) {
+    print(out, job, List.of());
+  }
+
+  /** The details come after the first line. */
+  private static void print(PrintWriter out, JobStatus job, List<String> details) {
     out.printf(
         Locale.ROOT,
         "%s (%s) is %s: map %d of %d, reduce %d of %d%n",
@@ -39,6 +43,7 @@ final class MrStatusCommands {
         job.maps().total(),
         job.reduces().done(),
         job.reduces().total());
+    details.forEach(out::println);
     job.counters()
         .forEach(
             (name, value) ->
@@ -49,47 +54,73 @@ final class MrStatusCommands {
     if (job.phase() == JobPhase.DONE) {
       out.printf(
           Locale.ROOT,
-          "the result is in %s, after %.1f s%n",
-          job.outputFolder(),
+          "%s, after %.1f s%n",
+          JobEntry.output(job).map(path -> "the result is in " + path).orElse("it has ended"),
           (job.endedMillis() - job.acceptedMillis()) / SECOND);
     } else if (!job.error().isEmpty()) {
       out.println(TaskLogs.printable(job.error()));
     }
   }
 
+  private static String line(String title, JobStatus job, String text) {
+    return String.format(
+        Locale.ROOT,
+        "%-30s %-8s map %3.0f%%  reduce %3.0f%%  %s",
+        title,
+        MrBase.word(job.phase()),
+        100 * job.maps().part(),
+        100 * job.reduces().part(),
+        oneLine(text));
+  }
+
+  private static String oneLine(String text) {
+    return TaskLogs.printable(text).replace("\n", "\\n");
+  }
+
+  /** Such as {@code /a, /b and 3 more -> /table}. */
+  private static String paths(JobStatus job, int maxInputs) {
+    List<String> shown = job.inputs().stream().limit(maxInputs).toList();
+    int more = job.inputs().size() - shown.size() + job.omittedInputs();
+    return (String.join(", ", shown)
+            + (more > 0 ? " and " + more + " more" : "")
+            + JobEntry.output(job).map(path -> " -> " + path).orElse(" (to a working folder)"))
+        .strip();
+  }
+
+  /** Each title is as wide as the entry's id, so that all columns line up. */
+  private static Stream<String> steps(JobEntry entry) {
+    String title = "  step %-" + Math.max(1, entry.job().job().length() - 7) + "d";
+    return entry.steps().stream()
+        .map(
+            step ->
+                line(
+                    String.format(Locale.ROOT, title, ChainJob.stepNumber(step.job())),
+                    step,
+                    step.name()));
+  }
+
   @Command(name = "list", description = "Lists the jobs that run, and the last that have ended.")
   static final class Jobs extends MrClientBase {
 
+    private static final int MAX_INPUTS = 3;
+
     @Override
     int speak(JobClient client) throws IOException {
-      List<JobStatus> jobs = withoutSteps(client.list());
+      List<JobEntry> entries = JobEntry.all(client.list());
       if (json) {
         ArrayNode all = Json.MAPPER.createArrayNode();
-        jobs.forEach(job -> all.add(JobJson.of(job)));
+        entries.forEach(entry -> all.add(JobJson.of(entry)));
         print(Json.MAPPER.createObjectNode().set("jobs", all));
         return ExitCode.OK;
       }
-      for (JobStatus job : jobs) {
-        out()
-            .printf(
-                Locale.ROOT,
-                "%-30s %-8s map %3.0f%%  reduce %3.0f%%  %s%n",
-                job.job(),
-                word(job.phase()),
-                100 * job.maps().part(),
-                100 * job.reduces().part(),
-                job.error().isEmpty() ? job.outputFolder() : TaskLogs.printable(job.error()));
+      for (JobEntry entry : entries) {
+        JobStatus job = entry.job();
+        String error = job.error().isEmpty() ? "" : "  " + job.error();
+        out().println(line(job.job(), job, paths(job, MAX_INPUTS) + error));
+        steps(entry).forEach(out()::println);
       }
       return ExitCode.OK;
     }
-  }
-
-  /** A chain that the cluster drives stands for its steps. */
-  private static List<JobStatus> withoutSteps(List<JobStatus> jobs) {
-    Set<String> ids = jobs.stream().map(JobStatus::job).collect(Collectors.toSet());
-    return jobs.stream()
-        .filter(job -> ChainJob.chainOf(job.job()).filter(ids::contains).isEmpty())
-        .toList();
   }
 
   /** A command about one job. */
@@ -103,18 +134,18 @@ final class MrStatusCommands {
     @Override
     int speak(JobClient client) throws IOException, InterruptedException {
       JobStatus status = ask(client);
-      InputWarnings.of(status.counters()).forEach(text -> err().println("warning: " + text));
-      err().flush();
+      JobEntry entry = JobEntry.of(status, client.list());
       if (json) {
-        print(JobJson.of(status));
+        print(JobJson.of(entry));
       } else {
-        MrStatusCommands.print(out(), status);
+        Stream<String> paths = Stream.of("  " + oneLine(paths(status, Integer.MAX_VALUE)));
+        MrStatusCommands.print(out(), status, Stream.concat(paths, steps(entry)).toList());
       }
       return ExitCode.OK;
     }
   }
 
-  @Command(name = "status", description = "Shows a job's progress and counters.")
+  @Command(name = "status", description = "Shows a job's paths, steps, progress and counters.")
   static final class Status extends OfJob {
     @Override
     JobStatus ask(JobClient client) {

@@ -106,7 +106,9 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
       return super.list(location, name, kinds, recurse);
     }
     used.add(Fingerprint.of(Kind.PACKAGE, root.resolve(name.replace('.', '/'))));
-    Iterable<JavaFileObject> sources = super.list(location, name, kinds, recurse);
+    // The compiler also asks for all other files, which may be large data.
+    Iterable<JavaFileObject> sources =
+        super.list(location, name, Set.of(JavaFileObject.Kind.SOURCE), recurse);
     for (JavaFileObject source : sources) {
       offered.putIfAbsent(source.toUri(), Fingerprint.of(Kind.SOURCE, fileManager.asPath(source)));
     }

@@ -22,14 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A job that was compiled from its source file.
  *
  * @param className of the class that is named like the file, if there is one
  */
-@InternalApi
 public record JobSource(Path jar, Optional<String> className) {
   /** Workers may have an older Java than the command. */
   private static final int OLDEST_JAVA = 17;

@@ -62,7 +62,7 @@ final class Admission {
       return Optional.of(
           "%s was removed: stop this node, or let it in again by `troupe members remove %s --cancel`"
               .formatted(name, name));
-    } else if (request.program() < known.floor() && known.floor() == ClusterVersion.OF_PROGRAM) {
+    } else if (request.program() < known.floor()) {
       return Optional.of(TOO_OLD);
     }
     return rival(request, known).map(other -> "the node at " + other + " has the name " + name);

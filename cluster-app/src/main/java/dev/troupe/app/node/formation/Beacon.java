@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What each node tells all the others every second, whether they share a Pekko cluster or not.
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param invited by the one who leads: a node of another Pekko cluster that is to leave that one
  */
 @Growing
-@InternalApi
 public record Beacon(
     Incarnation from, long term, SortedSet<Incarnation> cluster, Optional<Incarnation> invited)
     implements KryoMessage {

@@ -37,7 +37,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.Member;
@@ -53,7 +52,6 @@ import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
  * Brings this node into the one Pekko cluster: tells all others how it stands, hears how they do,
  * and carries out what {@link Formation} makes of it.
  */
-@InternalApi
 public final class ClusterFormation extends AbstractBehavior<Object> {
 
   /** Under which the nodes find each other's, below {@code /system}. */

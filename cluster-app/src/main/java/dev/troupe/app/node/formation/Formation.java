@@ -151,7 +151,7 @@ final class Formation {
           .map(Incarnation::address)
           .toList();
     }
-    // Nodes of older versions send no beacons, but they answer Pekko's own questions.
+    // A node whose beacons are not heard may still answer Pekko's own questions.
     List<String> seeds = new ArrayList<>(sight.known());
     if (leads) {
       seeds.add(0, sight.self().address());

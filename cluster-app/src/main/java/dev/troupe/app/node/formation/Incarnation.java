@@ -2,7 +2,6 @@ package dev.troupe.app.node.formation;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.Comparator;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.UniqueAddress;
 
 /**
@@ -12,7 +11,6 @@ import org.apache.pekko.cluster.UniqueAddress;
  * @param address for example {@code pekko://troupe@10.0.0.1:7412}
  * @param uid which Pekko draws for each ActorSystem
  */
-@InternalApi
 public record Incarnation(String address, long uid)
     implements KryoMessage, Comparable<Incarnation> {
 

@@ -3,7 +3,6 @@ package dev.troupe.app.node.formation;
 import com.typesafe.config.Config;
 import dev.troupe.raft.version.ClusterVersion;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ConfigValidation;
 import org.apache.pekko.cluster.Invalid;
 import org.apache.pekko.cluster.JoinConfigCompatChecker;
@@ -12,23 +11,21 @@ import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Keeps a node of 0.5 out of Pekko's cluster once the cluster version has left it behind. Such a
- * node does not send the setting that this check asks for.
+ * Keeps programs without a cluster version out of one Pekko cluster with this node. Pekko sends the
+ * settings that a joining node's checks name, and the other nodes' checks demand this one.
  */
-@InternalApi
 public final class JoinCheck extends JoinConfigCompatChecker {
   @Override
   public Seq<String> requiredKeys() {
     return seq(ClusterVersion.HOLD);
   }
 
-  /** Pekko gives a check no ActorSystem, so it asks the node's folder. */
   @Override
   public ConfigValidation check(Config other, Config own) {
     return other.hasPath(ClusterVersion.HOLD)
-            || ClusterVersion.floorOf(own) < ClusterVersion.OF_PROGRAM
         ? Valid$.MODULE$
-        : new Invalid(seq(Admission.TOO_OLD));
+        : new Invalid(
+            seq("one of the two nodes runs an older Troupe, and " + ClusterVersion.TOO_FAR_BEHIND));
   }
 
   private static Seq<String> seq(String one) {

@@ -4,7 +4,6 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
 import java.util.SortedSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A voter's answer to each {@link JoinRequest}.
@@ -17,7 +16,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param refusal why the node must stay out, for its operator
  */
 @Growing
-@InternalApi
 public record JoinReply(
     Incarnation from,
     String voterId,

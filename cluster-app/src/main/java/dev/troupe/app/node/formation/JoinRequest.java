@@ -3,7 +3,6 @@ package dev.troupe.app.node.formation;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.SortedSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a node without a vote tells each voter every second, in a cluster or not. It tells nobody
@@ -12,10 +11,9 @@ import org.apache.pekko.annotation.InternalApi;
  * @param roles the services that it plays
  * @param inCluster it is a member of some Pekko cluster
  * @param missed the addresses of the members whose heartbeats this node itself misses
- * @param program the cluster version of its program; 0 before 0.6
+ * @param program the cluster version of its program
  */
 @Growing
-@InternalApi
 public record JoinRequest(
     Incarnation from,
     String name,

@@ -12,10 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Whether a node without a vote is in the voters' cluster, as an entry among its services. */
-@InternalApi
 public final class JoinStatus implements Extension, NodeService.Running {
   public static final String NAME = "cluster";
 

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * Tells in time that a certificate of this node ends. It stands among the node's services, so that
  * all who ask for these hear of it.
  */
-@InternalApi
 public final class CertificateWatch implements NodeService.Running {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);

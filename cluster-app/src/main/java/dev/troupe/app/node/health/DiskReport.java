@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Shows a node's disk budget in its status, its services' health and its meters. */
-@InternalApi
 public record DiskReport(DiskBudget budget) {
 
   /** No key is a system's name, since scripts search a status for those to find the services. */

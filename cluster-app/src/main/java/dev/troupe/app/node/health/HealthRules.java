@@ -5,10 +5,8 @@ import dev.troupe.app.users.ClusterUsers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides a service's health when it lacks something from other nodes. */
-@InternalApi
 public final class HealthRules {
   /** The time for a new node to hear where the masters are. */
   private static final Duration FINDING = Duration.ofSeconds(30);

@@ -6,7 +6,6 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.time.Instant;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * When a member of a group last changed, by its notices. What it says of itself when it is asked
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param leader whom it learnt to lead, or that nobody does
  * @param members whom its log said to be in the group; at its start, whom it finds there
  */
-@InternalApi
 public record LastChanges(
     Optional<Change<RoleName>> role,
     Optional<Change<Optional<String>>> leader,

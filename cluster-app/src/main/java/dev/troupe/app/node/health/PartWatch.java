@@ -13,10 +13,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Notices the end of actors that should live as long as their node's ActorSystem. */
-@InternalApi
 public final class PartWatch {
 
   /** What all services stand on. Which of them there are depends on the node's settings. */

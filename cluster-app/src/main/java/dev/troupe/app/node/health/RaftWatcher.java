@@ -15,14 +15,12 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Hears what this node's members of groups tell, remembers when each of them last changed, and
  * counts the roles that they take. What it knows is outside of it, so that it loses nothing but the
  * one notice at which it failed.
  */
-@InternalApi
 public final class RaftWatcher extends AbstractBehavior<RaftNotice> {
 
   private static final String NAME = "raft-watcher";

@@ -4,10 +4,8 @@ import dev.troupe.raft.RaftStatus.RoleName;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** How often a member took each role. */
-@InternalApi
 public final class RoleChanges {
 
   private RoleChanges() {}

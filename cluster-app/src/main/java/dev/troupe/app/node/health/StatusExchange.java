@@ -15,13 +15,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tells other nodes how this one stands, and asks them, as their HTTP ports are on loopback. Nodes
  * are found by address, as members of Raft's groups are: also while the cluster does not know them.
  */
-@InternalApi
 public final class StatusExchange {
 
   private static final String NAME = "status-exchange";

@@ -17,7 +17,6 @@ import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
@@ -32,7 +31,6 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
  * Serves the routes of the HTTP port to other machines, over mutual TLS as between the nodes. With
  * {@code troupe.clients.login-required} a user's login does for the certificate, at every route.
  */
-@InternalApi
 public final class AdminPort {
   static final String NAME = "admin";
 

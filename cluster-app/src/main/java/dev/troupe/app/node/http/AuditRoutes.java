@@ -48,7 +48,7 @@ record AuditRoutes(RunningNode node, NodeStatuses others) {
     Instant since = time(call, "since", Instant.EPOCH);
     Instant until = time(call, "until", Instant.parse("9999-01-01T00:00:00Z"));
     JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");
-    ClusterUsers.Nodes nodes = UserRoutes.nodes(all, AuditLog.NAME);
+    ClusterUsers.Nodes nodes = UserRoutes.nodes(all);
     AuditReader reader = AuditReader.of(node.system(), nodes.present(), since, until, call::await);
     for (List<String> lines = reader.next(); !lines.isEmpty(); lines = reader.next()) {
       call.send(lines);

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -35,7 +34,6 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
 /** Checks the user of a request to the node's HTTP routes, once the cluster has users. */
-@InternalApi
 public final class HttpLogins {
   private static final AttributeKey<Login> USER = AttributeKey.create("user", Login.class);
   private static final AttributeKey<Shares.Holding> PLACE =

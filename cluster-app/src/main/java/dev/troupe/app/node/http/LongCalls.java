@@ -30,7 +30,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -48,7 +47,6 @@ import org.slf4j.LoggerFactory;
  * lines of JSON objects: some with {@code progress} or a {@code part}, and a last one with either
  * {@code result}, or {@code error} and {@code status}. A file's bytes may follow a result.
  */
-@InternalApi
 public final class LongCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LongCalls.class);
   private static final int MOST_CALLS = 24;

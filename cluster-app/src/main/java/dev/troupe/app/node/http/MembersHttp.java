@@ -26,7 +26,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -41,7 +40,6 @@ import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
  * can neither send JSON to another origin without being asked for leave, nor under our own name.
  * {@code POST /shards} passes the same guards, and then goes to {@link ShardsHttp}.
  */
-@InternalApi
 public final class MembersHttp {
 
   private static final int MOST_BYTES = 4096;

@@ -6,7 +6,6 @@ import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeServices;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceCatalog;
@@ -44,7 +43,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -69,7 +67,6 @@ import org.slf4j.LoggerFactory;
  * their own. A {@link MonitoringPort} shows health and meters to other machines, and an {@link
  * AdminPort} everything.
  */
-@InternalApi
 public final class NodeHttp {
 
   /** Whatever the node's other ports listen at: this one has no password. */
@@ -96,7 +93,7 @@ public final class NodeHttp {
   private Optional<HttpPort> monitor = Optional.empty();
 
   private NodeHttp(RunningNode node, ClusterUsers users) {
-    NodeServices services = node.services();
+    PlayedServices services = node.services();
     // The service's own routes replace those that tell of its absence.
     this.routes = new TreeMap<>(ServiceCatalog.routesWithoutRole(node.system()));
     this.routes.putAll(services.routes());
@@ -113,7 +110,7 @@ public final class NodeHttp {
             node.system(),
             new MemberRemoval(
                 node.system(),
-                node.retirement(),
+                services.retirement(),
                 () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)),
             node.settings().votes());
     String name = node.settings().name();
@@ -121,10 +118,10 @@ public final class NodeHttp {
         query -> node.status().thenCompose(others::all).thenApply(all -> forPage(all, name));
     Panel cluster = new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes));
     SettingsReader settings = new SettingsReader(node.system().settings().config());
-    Map<String, String> roles =
-        services instanceof PlayedServices played ? played.rolesOfPanels() : Map.of();
+
     this.pageRoutes =
-        PageRoutes.of(name, settings, cluster, services.panels()).route(node.system(), roles);
+        PageRoutes.of(name, settings, cluster, services.panels())
+            .route(node.system(), services.rolesOfPanels());
   }
 
   private static JsonNode forPage(ObjectNode nodes, String self) {

@@ -77,7 +77,7 @@ record NodeStatuses(RunningNode node) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", name).put("host", address.host().get()).put("reachable", false);
     ObjectNode ports = json.putObject("ports");
-    node.settings().allPorts().forEach((port, own) -> ports.put(port.name(), own + shift));
+    node.settings().ports().forEach((port, own) -> ports.put(port.name(), own + shift));
     return json;
   }
 }

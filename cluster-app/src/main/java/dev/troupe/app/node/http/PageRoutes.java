@@ -92,12 +92,7 @@ final class PageRoutes {
   /**
    * @param panels in the order of their tabs
    */
-  PageRoutes(String node, boolean on, List<Panel> panels) {
-    this(node, on, panels, List.of(), false);
-  }
-
-  private PageRoutes(
-      String node, boolean on, List<Panel> panels, List<Panel> onlyForUsers, boolean tls) {
+  PageRoutes(String node, boolean on, List<Panel> panels, List<Panel> onlyForUsers, boolean tls) {
     this.tls = tls;
     this.onlyForUsers = onlyForUsers;
     this.node = node;

@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -25,7 +24,6 @@ import org.apache.pekko.util.ByteString;
  * that an earlier failure gets a status of its own. Pekko's own OutputStream can neither fail its
  * body, nor does it notice a client that has gone.
  */
-@InternalApi
 public final class ResponseStream extends OutputStream {
   private static final int WAITING_PIECES = 4;
 

@@ -6,7 +6,6 @@ import dev.troupe.app.ops.client.RouteSecret;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
  * Who may use a service's route: every account of the machine, or those that know its secret. A
  * user whom the route permits always may.
  */
-@InternalApi
 public final class RouteGuard {
   private RouteGuard() {}
 

@@ -23,14 +23,13 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.version.ClusterVersion;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 
 /** The body of {@code GET /status}: one node as it knows itself. */
-@InternalApi
 public final class StatusJson {
 
   /** Where a node's configuration says from which file it is; of a node that has one. */
@@ -48,7 +47,7 @@ public final class StatusJson {
     Config config = node.system().settings().config();
     json.put("config", config.hasPath(FILE) ? config.getString(FILE) : null);
     ObjectNode ports = json.putObject("ports");
-    settings.allPorts().forEach((port, number) -> ports.put(port.name(), number));
+    settings.ports().forEach((port, number) -> ports.put(port.name(), number));
     json.set("build", BuildInfo.current().json());
     ClusterVersion version = ClusterVersion.get(node.system());
     json.putObject(ClusterView.VERSION)
@@ -59,9 +58,8 @@ public final class StatusJson {
     json.put("votes", settings.votes());
     Users users = Users.get(node.system());
     json.put(UsersClient.NAME, users.areKnown() && users.areRequired());
-    json.put(UsersClient.KNOWS_WITHDRAWALS, true);
-    json.put(UsersClient.KNOWS_IDS, true);
-    json.put(AuditLog.NAME, true);
+    // Nodes and commands of cluster version 6 demand these three.
+    List.of("withdrawals", "user-ids", AuditLog.NAME).forEach(flag -> json.put(flag, true));
     json.set("cluster", cluster(node));
     if (settings.votes()) {
       VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));

@@ -80,19 +80,14 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
 
   /** Sorts the nodes that {@code troupe status} lists. */
   static ClusterUsers.Nodes nodes(JsonNode statuses) {
-    return nodes(statuses, UsersClient.NAME);
-  }
 
-  /** A node whose status lacks the field is not upgraded. */
-  static ClusterUsers.Nodes nodes(JsonNode statuses, String field) {
     SortedMap<String, String> present = new TreeMap<>();
     List<String> missing = new ArrayList<>();
     for (JsonNode other : statuses) {
       String name = other.path("name").asText();
       if (!other.path("reachable").asBoolean(true)) {
         missing.add(name + SILENT);
-      } else if (!other.has(field)) {
-        missing.add(name + " is not upgraded yet");
+
       } else {
         int port = other.at("/ports/cluster").asInt();
         present.put(name, new Seeds.Seed(other.path("host").asText(), port).address());

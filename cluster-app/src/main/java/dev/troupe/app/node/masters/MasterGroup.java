@@ -1,12 +1,12 @@
 package dev.troupe.app.node.masters;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.replicated.GroupSetup;
 import dev.troupe.replicated.ReplicatedGroup;
@@ -22,20 +22,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * This node's member of the group with the journal of the {@code Masters}. Every node that plays
  * GFS is a voter.
  */
-@InternalApi
 public final class MasterGroup implements NodeService.Running {
   /** Of the group, and of its entry among a node's services. */
   public static final String NAME = RoleVoters.MASTERS.group();
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
-  private final ClusterDirectory cluster;
+  private final Directory cluster;
   private final Supplier<Optional<String>> active;
   private RoleGroup voting;
   private ReplicatedGroup group;
@@ -43,7 +41,7 @@ public final class MasterGroup implements NodeService.Running {
   public MasterGroup(
       ActorSystem<?> system,
       NodeSettings settings,
-      ClusterDirectory cluster,
+      Directory cluster,
       Supplier<Optional<String>> active) {
     this.active = active;
     this.system = system;

@@ -1,6 +1,7 @@
 package dev.troupe.app.node.masters;
 
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.cluster.Masters;
 import dev.troupe.net.Network;
 import java.util.HashMap;
@@ -11,10 +12,8 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Each participant stays on one node, whose own journal has its state. */
-@InternalApi
 public final class PinnedMasters implements Masters, Masters.Run {
 
   private final ActorSystem<?> system;
@@ -27,7 +26,7 @@ public final class PinnedMasters implements Masters, Masters.Run {
     this.system = system;
     this.self = settings.name();
     this.network = network;
-    dev.troupe.app.node.Masters.SETTINGS.forEach(
+    Pinning.SETTINGS.forEach(
         (role, key) -> {
           if (settings.roles().contains(role)) {
             homes.put(role, settings.keepHome(role, system.settings().config(), key));

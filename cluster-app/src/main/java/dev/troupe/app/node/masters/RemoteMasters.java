@@ -2,6 +2,7 @@ package dev.troupe.app.node.masters;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -9,13 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The masters as a node without a vote knows them. Its file does not say whether they are pinned:
  * the node of a pinned one tells that by a cluster role, and replicated ones tell where they are.
  */
-@InternalApi
 public final class RemoteMasters implements Masters {
   private static final String PINNED = "pinned-master-";
 
@@ -29,10 +28,10 @@ public final class RemoteMasters implements Masters {
 
   /** The cluster roles for the masters that are pinned to this node. */
   public static List<String> clusterRoles(Config config, NodeSettings node) {
-    if (!dev.troupe.app.node.Masters.arePinned(config, node.data())) {
+    if (!Pinning.isOn(config, node.data())) {
       return List.of();
     }
-    return dev.troupe.app.node.Masters.SETTINGS.entrySet().stream()
+    return Pinning.SETTINGS.entrySet().stream()
         .filter(role -> node.roles().contains(role.getKey()))
         .filter(role -> isHome(node, role.getKey(), config, role.getValue()))
         .map(role -> PINNED + role.getKey())

@@ -5,10 +5,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Since when each of several things has been so at every look. */
-@InternalApi
 public final class Lasting {
 
   /** Of a longer gap between two looks the rest does not count: this node itself stood still. */

@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.Cluster;
 
 /** Adds a node, after asking it what it is: only one with the store can follow the store's log. */
-@InternalApi
 public final class MemberAddition {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
 

@@ -23,10 +23,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Takes a node out of the cluster: first its services' data, then its votes. */
-@InternalApi
 public final class MemberRemoval {
   private static final Duration OTHERS_LIMIT = Duration.ofSeconds(7);
   private static final Duration LEAST_LIMIT = Duration.ofMillis(300);

@@ -17,10 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Carries out one step of {@link ReplacementRules} for each request. */
-@InternalApi
 public final class MemberReplacement {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
 

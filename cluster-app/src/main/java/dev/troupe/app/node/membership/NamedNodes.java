@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 
@@ -25,7 +24,6 @@ import org.apache.pekko.cluster.Member;
  * Which nodes there may be besides this one, and which of them are missed when they are silent. The
  * store's log has the last word on who plays the store; on the others its settings and the cluster.
  */
-@InternalApi
 public final class NamedNodes {
 
   /**

@@ -29,7 +29,6 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * into it, so it needs no majority. No system's safety rests on it: the masters' journal says where
  * data are and who retires.
  */
-@InternalApi
 public final class NonVoterList implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(NonVoterList.class);
   private static final String FILE = "non-voters.json";

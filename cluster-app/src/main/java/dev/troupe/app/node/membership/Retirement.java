@@ -2,14 +2,14 @@ package dev.troupe.app.node.membership;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.node.ClusterDirectory;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.cluster.voters.Handovers;
 import dev.troupe.cluster.voters.Handovers.Progress;
 import dev.troupe.shards.StoreNode;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.Cluster;
 
 /**
@@ -29,24 +28,16 @@ import org.apache.pekko.cluster.Cluster;
  * whatever its own roles, and the leaving node may be dead. Nothing is kept here: the services'
  * journals say which nodes retire.
  */
-@InternalApi
 public final class Retirement {
 
   private final NodeSettings settings;
-  private final Optional<NodeContext> here;
+  private final NodeContext here;
   private final List<NodeService> services;
 
   public Retirement(NodeContext here, List<NodeService> services) {
     this.settings = here.settings();
-    this.here = Optional.of(here);
+    this.here = here;
     this.services = services;
-  }
-
-  /** For a node without services. */
-  public Retirement(NodeSettings settings) {
-    this.settings = settings;
-    this.here = Optional.empty();
-    this.services = List.of();
   }
 
   /** See {@link Handovers#advance}; no answers for a name that nobody knows. */
@@ -63,13 +54,12 @@ public final class Retirement {
   }
 
   /** Done when a successor's services are ready, and the cluster's data have all their copies. */
-  CompletionStage<dev.troupe.cluster.voters.Handover> refill(String node, ClusterView cluster) {
+  CompletionStage<Handover> refill(String node, ClusterView cluster) {
     Optional<NodeView> view =
         cluster.nodes().stream().filter(it -> it.place().name().equals(node)).findFirst();
     if (view.filter(it -> it.reachable() && it.problems().isEmpty()).isEmpty()) {
       String why = String.join(", ", view.map(NodeView::problems).orElse(List.of()));
-      return CompletableFuture.completedFuture(
-          Handover.waiting(node + " is not ready: " + why).forLibrary());
+      return CompletableFuture.completedFuture(Handover.waiting(node + " is not ready: " + why));
     }
     Map<String, NodeService> own = new LinkedHashMap<>();
     services.stream()
@@ -77,12 +67,9 @@ public final class Retirement {
         .forEach(service -> own.put(service.name(), service));
     return new Handovers(
             List.copyOf(own.keySet()),
-            name ->
-                own.get(name)
-                    .refill(here.orElseThrow(), node, cluster)
-                    .thenApply(Handover::forLibrary),
+            name -> own.get(name).refill(here, node, cluster),
             name -> CompletableFuture.completedFuture(null))
-        .advance(Handover.DONE.forLibrary())
+        .advance(Handover.DONE)
         .thenApply(Progress::summary);
   }
 
@@ -91,9 +78,8 @@ public final class Retirement {
     servicesOf(node, cluster).forEach(service -> own.put(service.name(), service));
     return new Handovers(
         List.copyOf(own.keySet()),
-        name ->
-            own.get(name).retire(here.orElseThrow(), node, cluster).thenApply(Handover::forLibrary),
-        name -> own.get(name).keep(here.orElseThrow(), node));
+        name -> own.get(name).retire(here, node, cluster),
+        name -> own.get(name).keep(here, node));
   }
 
   public static ObjectNode json(Progress progress) {
@@ -130,13 +116,12 @@ public final class Retirement {
 
   /** The node without a vote that has this name, or had it until its removal. */
   Optional<NonVoterList.Entry> nonVoter(String node) {
-    ClusterDirectory.Node running = seen().get(node);
-    if (here.isEmpty()
-        || settings.members().containsKey(node)
-        || (running != null && running.votes())) {
+    Directory.Node running = seen().get(node);
+    if (settings.members().containsKey(node)
+        || (running != null && !running.roles().contains(Directory.NO_VOTE))) {
       return Optional.empty();
     }
-    ActorSystem<?> system = here.get().system();
+    ActorSystem<?> system = here.system();
     NonVoterList list = NonVoterList.of(system);
     return list.entry(node)
         .or(() -> Optional.ofNullable(list.current(Cluster.get(system).state()).get(node)));
@@ -157,7 +142,7 @@ public final class Retirement {
         || settings.members().values().stream().anyMatch(it -> it.roles().contains(role));
   }
 
-  private Map<String, ClusterDirectory.Node> seen() {
-    return here.isPresent() ? here.get().cluster().nodes() : Map.of();
+  private Map<String, Directory.Node> seen() {
+    return here.cluster().nodes();
   }
 }

@@ -5,13 +5,11 @@ import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The nodes that hand their data over, on the masters' node. The master of GFS has them in its
  * journal; Petal's manager runs beside it and follows, so that one event retires a node from both.
  */
-@InternalApi
 public final class RetiringNodes implements Extension {
   private static final ExtensionId<RetiringNodes> ID =
       new ExtensionId<>() {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * that began it. In a node's groups a learner is always a voter on its way in, so the log alone
  * tells a new leader what is unfinished.
  */
-@InternalApi
 public final class UnfinishedChanges {
   private static final Logger LOG = LoggerFactory.getLogger(UnfinishedChanges.class);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);

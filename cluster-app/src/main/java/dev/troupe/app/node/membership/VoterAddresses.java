@@ -6,14 +6,12 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * Tells this node's members where the cluster's voters are. After an absence, or on a new disk, a
  * node may have to answer a leader that neither its file nor its log names.
  */
-@InternalApi
 public final class VoterAddresses {
   private VoterAddresses() {}
 

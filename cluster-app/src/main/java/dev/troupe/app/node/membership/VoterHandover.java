@@ -15,10 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Applies {@link GroupVotes} to the nodes' statuses, which earlier releases tell too. Each voter
- * has all of a group's data.
- */
+/** Applies {@link GroupVotes} to the nodes' statuses. Each voter has all of a group's data. */
 final class VoterHandover {
 
   private VoterHandover() {}

@@ -2,32 +2,20 @@ package dev.troupe.app.node.services;
 
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.health.StatusExchange;
 import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
-import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.raft.version.Roster;
 import dev.troupe.raft.version.Roster.Role;
 import dev.troupe.shards.StoreNode;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 
 /** Tells the cluster version of the nodes that a node's file and its list of non-voters name. */
 record NodeRoster(ClusterNode node, NodeSettings settings) {
-  private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
 
   void start() {
-    ClusterVersion.get(node.system()).refuseMixIf(this::isBeforeFormat5);
     node.followVersion(settings.votes() ? this::ofVoter : this::ofNonVoter);
-  }
-
-  private CompletionStage<Boolean> isBeforeFormat5(String address) {
-    return StatusExchange.ask(node.system(), address, ASK_LIMIT)
-        .thenApply(
-            told -> told.filter(status -> status.at("/build/format").asInt() < 5).isPresent());
   }
 
   /** The file may list a removed node, so a member of the store awaits those in its log instead. */

@@ -3,11 +3,8 @@ package dev.troupe.app.node.services;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.metrics.RemotingMeters;
-import dev.troupe.app.node.ClusterDirectory;
-import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeServices;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.Panel;
@@ -19,23 +16,21 @@ import dev.troupe.app.node.health.DiskReport;
 import dev.troupe.app.node.health.HealthRules;
 import dev.troupe.app.node.health.PartWatch;
 import dev.troupe.app.node.masters.MasterGroup;
-import dev.troupe.app.node.masters.NodeMasters;
 import dev.troupe.app.node.masters.PinnedMasters;
 import dev.troupe.app.node.masters.RemoteMasters;
-import dev.troupe.app.node.membership.MemberDirectory;
 import dev.troupe.app.node.membership.Retirement;
 import dev.troupe.app.node.membership.UnfinishedChanges;
 import dev.troupe.app.node.membership.VoterAddresses;
-import dev.troupe.app.node.settings.ChosenPort;
 import dev.troupe.app.node.settings.HeapLoan;
 import dev.troupe.app.node.settings.OwnCertificate;
-import dev.troupe.app.node.store.StoreService;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.spec.Pinning;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.DataLane;
@@ -60,11 +55,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The services that a node plays on one ActorSystem, and what they share. */
-@InternalApi
-public final class PlayedServices implements NodeServices {
+public final class PlayedServices {
+
+  /** Starts the services of one ActorSystem; called again for each new one. */
+  @FunctionalInterface
+  public interface Factory {
+    PlayedServices start(ActorSystem<?> system, NodeSettings settings) throws Exception;
+  }
+
   private static final String TRUST = "troupe.raft.membership.trust-unknown-storage";
 
   private final ActorSystem<?> system;
@@ -92,9 +92,8 @@ public final class PlayedServices implements NodeServices {
 
   /** Starts those of the given ones that the node has as roles, in their order. */
   public static PlayedServices start(
-      ActorSystem<?> system, NodeSettings given, List<NodeService> services) throws Exception {
-    // A program with an ActorSystem of its own has no NodeRuntime to choose the port.
-    NodeSettings settings = ChosenPort.in(given, system.settings().config());
+      ActorSystem<?> system, NodeSettings settings, List<NodeService> services) throws Exception {
+
     TroupeJournal.get(system); // a damaged one is said before anything is served
     PlayedServices played = new PlayedServices(system, settings);
     try {
@@ -114,20 +113,18 @@ public final class PlayedServices implements NodeServices {
   }
 
   private void startAll(NodeSettings settings, List<NodeService> services) throws Exception {
-    ClusterDirectory cluster = new MemberDirectory(member.directory());
     if (MasterGroup.isOn(system.settings().config())) {
       masterGroup =
           Optional.of(
               new MasterGroup(
                   system,
                   settings,
-                  cluster,
+                  member.directory(),
                   () -> member.masters().node(ServiceSpecs.mastersRole())));
     } else {
       member.masters(); // notes the homes of pinned ones
     }
-    NodeContext node =
-        new NodeContext(system, settings, member.network(), cluster, new NodeMasters(member));
+    NodeContext node = new NodeContext(settings, member);
     retirement = new Retirement(node, services);
     for (NodeService service : services) {
       if (masterGroup.isPresent() && service.name().equals(ServiceSpecs.mastersRole())) {
@@ -146,7 +143,7 @@ public final class PlayedServices implements NodeServices {
     UserGroup.of(system).allow(node);
     changes = UnfinishedChanges.start(system);
     voterAddresses = VoterAddresses.start(system);
-    if (!Masters.arePinned(system.settings().config(), settings.data())) {
+    if (!Pinning.isOn(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
     }
     for (String role : ServiceSpecs.withOwnGroup()) {
@@ -158,21 +155,21 @@ public final class PlayedServices implements NodeServices {
   private boolean mayHaveMasters(NodeSettings settings, NodeService service) {
     return running.containsKey(MasterGroup.NAME)
         || (settings.roles().contains(ServiceSpecs.mastersRole())
-            && !Masters.SETTINGS.containsKey(service.name()));
+            && !Pinning.SETTINGS.containsKey(service.name()));
   }
 
   /** At their first use, which comes after the start of their group. */
-  private dev.troupe.cluster.Masters masters(ClusterNode node, NodeSettings settings) {
+  private Masters masters(ClusterNode node, NodeSettings settings) {
     if (!settings.votes()) {
       return new RemoteMasters(node);
     }
     return masterGroup.isPresent()
-        ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
+        ? Masters.replicated(node, masterGroup.map(MasterGroup::member))
         : new PinnedMasters(system, settings, node.network());
   }
 
   private static LaneSettings lane(NodeSettings settings) {
-    int port = settings.ports().get(NodePort.DATA);
+    int port = settings.port(DeclaredPort.DATA);
     LaneSettings.Listen listen =
         new LaneSettings.Listen(settings.bindHost(), settings.self().host(), port);
     Optional<LaneSettings.Tls> tls =
@@ -183,21 +180,16 @@ public final class PlayedServices implements NodeServices {
   }
 
   private DataLane openLane(NodeSettings settings) throws BindException {
-    int port = settings.ports().get(NodePort.DATA);
+    int port = settings.port(DeclaredPort.DATA);
     try {
       return member.lane();
     } catch (IllegalStateException e) {
-      throw NodePort.DATA.cannotListen(port, e);
+      throw DeclaredPort.DATA.cannotListen(port, e);
     }
   }
 
-  Retirement retirement() {
+  public Retirement retirement() {
     return retirement;
-  }
-
-  @Override
-  public CompletionStage<List<RaftStatus>> status(Duration limit) {
-    return Raft.get(system).status(limit).thenApply(PlayedServices::withoutRoleGroups);
   }
 
   private static List<RaftStatus> withoutRoleGroups(List<RaftStatus> groups) {
@@ -205,7 +197,6 @@ public final class PlayedServices implements NodeServices {
   }
 
   /** Raft's members first, once for all; services mostly know at once how they stand. */
-  @Override
   public CompletionStage<NodeStatus> stand(Duration limit) {
     Duration rest = limit.dividedBy(4);
     return Raft.get(system).status(limit.minus(rest)).thenCompose(groups -> stand(groups, rest));
@@ -289,13 +280,6 @@ public final class PlayedServices implements NodeServices {
         : services.values().stream().allMatch(ServiceStatus::isReady);
   }
 
-  @Override
-  public boolean ready(List<RaftStatus> members) {
-    return StoreService.hasLeader(members)
-        || StoreNode.ifStarted(system).flatMap(StoreNode::problem).isEmpty();
-  }
-
-  @Override
   public void bindTo(MeterRegistry registry) {
     JournalMeters.bind(registry, TroupeJournal.get(system));
     disks.bindTo(registry);
@@ -304,14 +288,12 @@ public final class PlayedServices implements NodeServices {
     running.values().forEach(service -> service.bindTo(registry));
   }
 
-  @Override
   public Map<String, NodeService.Route> routes() {
     Map<String, NodeService.Route> routes = new TreeMap<>();
     running.values().forEach(service -> routes.putAll(service.routes()));
     return routes;
   }
 
-  @Override
   public List<Panel> panels() {
     return running.values().stream().flatMap(service -> service.panels().stream()).toList();
   }
@@ -324,7 +306,6 @@ public final class PlayedServices implements NodeServices {
   }
 
   /** The last one first, as later ones may stand on earlier ones. */
-  @Override
   public void close() {
     changes.cancel();
     voterAddresses.cancel();

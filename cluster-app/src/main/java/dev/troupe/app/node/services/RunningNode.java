@@ -1,15 +1,12 @@
 package dev.troupe.app.node.services;
 
 import dev.troupe.app.metrics.NodeMetrics;
-import dev.troupe.app.node.NodeServices;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.health.LastChanges;
-import dev.troupe.app.node.membership.Retirement;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.typed.Cluster;
 
@@ -19,21 +16,13 @@ import org.apache.pekko.cluster.typed.Cluster;
  * @param generation counts the node's ActorSystems, from 1
  * @param changes by group
  */
-@InternalApi
 public record RunningNode(
     ActorSystem<?> system,
     NodeSettings settings,
     int generation,
-    NodeServices services,
+    PlayedServices services,
     NodeMetrics metrics,
     Map<String, LastChanges> changes) {
-
-  /** Services of another kind have no data to hand over. */
-  public Retirement retirement() {
-    return services instanceof PlayedServices played
-        ? played.retirement()
-        : new Retirement(settings);
-  }
 
   /** How this node stands, its members of groups and its services. */
   public CompletionStage<NodeStatus> status() {

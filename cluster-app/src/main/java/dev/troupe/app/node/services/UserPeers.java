@@ -1,17 +1,15 @@
 package dev.troupe.app.node.services;
 
+import dev.troupe.app.migration.UserFiles;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Seeds;
 import dev.troupe.app.node.settings.SettingsReader;
-import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.users.UserHost;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
@@ -19,26 +17,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** Describes a node and its peers to its actor for the users. */
-@InternalApi
 public record UserPeers(ActorSystem<?> system, NodeSettings settings) implements UserHost {
-  private static final String NEW_JOURNAL = "users.new-journal";
-
-  /** Call it before the journal opens, after which a new one looks like an earlier release's. */
-  public static void markIfJournalIsNew(Path data) throws IOException {
-    if (!Files.exists(data.resolve("journal/wal"))) {
-      Disk.replace(
-          Disk.createFolders(data).resolve(NEW_JOURNAL),
-          "The cluster may have had users before this node's journal began.\n");
-    }
-  }
 
   @Override
   public boolean predatesUsers() {
-    return Files.notExists(settings.data().resolve(NEW_JOURNAL));
+    return UserFiles.predatesUsers(settings.data());
   }
 
   @Override

@@ -3,10 +3,8 @@ package dev.troupe.app.node.settings;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeSettings;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The setting {@code troupe.node.admin-port}. */
-@InternalApi
 public final class AdminPortSetting {
 
   private static final String SETTING = "admin-port";
@@ -25,6 +23,6 @@ public final class AdminPortSetting {
     }
     int port = in.port(SETTING);
     in.require(node.tls().isPresent(), SETTING, "demands tls.certificate, tls.key and tls.ca");
-    return Optional.of(in.unused(SETTING, port, node.allPorts()));
+    return Optional.of(in.unused(SETTING, port, node.ports()));
   }
 }

@@ -7,7 +7,6 @@ import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
  * may be taken, or meant for another node of this machine that is yet to start: then it is any that
  * is free. The node's status tells which.
  */
-@InternalApi
 public final class ChosenPort {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChosenPort.class);
@@ -36,7 +34,7 @@ public final class ChosenPort {
             MonitoringSettings.of(config, settings).map(MonitoringSettings::port).orElse(0));
     NodeSettings all = settings;
     for (DeclaredPort port : DeclaredPort.all()) {
-      if (port.moves() && port.isFor(all.roles()) && !all.allPorts().containsKey(port)) {
+      if (port.moves() && port.isFor(all.roles()) && !all.ports().containsKey(port)) {
         all = all.with(port, choose(port, all, named));
       }
     }
@@ -47,7 +45,7 @@ public final class ChosenPort {
     int usual = kind.beside(settings.clusterPort());
     boolean well =
         !named.contains(usual)
-            && !settings.allPorts().containsValue(usual)
+            && !settings.ports().containsValue(usual)
             && !hasNeighbour(settings, usual)
             && usual <= 65_535
             && Ports.isFree(settings.bindHost(), usual)

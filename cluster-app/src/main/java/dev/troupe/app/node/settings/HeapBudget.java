@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How the services of a node share its heap. Each has what it needs by its own settings; the rest
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param state what the store's keys and values may take
  * @param waiting what commands and replies may take, commands in Raft, and Raft's logs, each
  */
-@InternalApi
 public record HeapBudget(long heap, long services, long state, long waiting) {
 
   private static final String STATE = "troupe.kv.max-bytes";

@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Lends Raft's logs the heap of the services that nobody has used yet. */
-@InternalApi
 public final class HeapLoan implements Runnable {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 

@@ -5,14 +5,12 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.node.BadSetting;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Which keys there are below {@code troupe}: those of the defaults of all parts. Any other is
  * misspelt, or of another version; taken for nothing, it would leave a default in force of which
  * its author believes that it is not.
  */
-@InternalApi
 public final class KnownKeys {
 
   private static final String ROOT = "troupe";

@@ -7,10 +7,8 @@ import dev.troupe.net.http.HttpPortSettings;
 import dev.troupe.net.port.PortAccess;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.node.monitoring}; {@code reference.conf} explains each key. */
-@InternalApi
 public record MonitoringSettings(HttpPortSettings http, int port) {
 
   /** The next number behind the node's other ports, if they have their usual order. */
@@ -30,7 +28,7 @@ public record MonitoringSettings(HttpPortSettings http, int port) {
     }
     boolean auto = in.optionalText("monitoring.port").equals(Optional.of("auto"));
     int port = auto ? node.httpPort() + BEHIND_HTTP : in.port("monitoring.port");
-    in.unused("monitoring.port", port, node.allPorts());
+    in.unused("monitoring.port", port, node.ports());
     String host = in.optionalText("monitoring.host").orElse(node.bindHost());
     int most = in.integer("monitoring.max-connections", 1, 10_000);
     Duration limit = in.duration("monitoring.time-limit", Duration.ofMillis(100));

@@ -14,10 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What this node shows others to prove who it is. */
-@InternalApi
 public final class OwnCertificate {
 
   private OwnCertificate() {}

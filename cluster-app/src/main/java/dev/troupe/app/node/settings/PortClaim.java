@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Seeds;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.local.FoundPlace;
@@ -12,12 +12,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,27 +23,24 @@ import org.slf4j.LoggerFactory;
  *
  * @param config the node's configuration with these ports
  */
-@InternalApi
 public record PortClaim(Config config, Optional<Socket> claim) implements AutoCloseable {
   private static final String PORTS = NodeSettings.SECTION + ".ports.";
-  private static final List<NodePort> FIXED =
-      List.of(NodePort.REDIS, NodePort.HTTP, NodePort.CLUSTER);
 
   /** Leaves the ports of all voters that {@code up} can make free, also of stopped ones. */
   private static final int BEYOND_VOTERS = Place.PORTS_A_NODE * (NodeSettings.MAX_MEMBERS + 1);
 
   /** Claims nothing for a voter, nor for a node whose file names a port. */
   public static PortClaim of(Config config, NodeSettings settings) throws IOException {
-    if (settings.votes() || FIXED.stream().anyMatch(port -> isNamed(config, port))) {
+    if (settings.votes() || DeclaredPort.FIXED.stream().anyMatch(port -> isNamed(config, port))) {
       return new PortClaim(config, Optional.empty());
     }
     for (int first : candidates(config, settings).toArray()) {
       Optional<Socket> claim = claim(first, settings.bindHost());
       if (claim.isPresent()) {
         Config with = config;
-        for (NodePort port : FIXED) {
-          int number = from(first).get(port);
-          with = with.withValue(PORTS + port.key(), ConfigValueFactory.fromAnyRef(number));
+        for (DeclaredPort port : DeclaredPort.FIXED) {
+          int number = port.at(first, 0);
+          with = with.withValue(PORTS + port.name(), ConfigValueFactory.fromAnyRef(number));
         }
         return new PortClaim(with, claim);
       }
@@ -55,12 +48,8 @@ public record PortClaim(Config config, Optional<Socket> claim) implements AutoCl
     throw new IOException("no ten ports in a row are free at " + settings.bindHost());
   }
 
-  private static Map<NodePort, Integer> from(int first) {
-    return Place.of(Path.of(""), first, 0).ports();
-  }
-
-  private static boolean isNamed(Config config, NodePort port) {
-    return !"reference.conf".equals(config.getValue(PORTS + port.key()).origin().resource());
+  private static boolean isNamed(Config config, DeclaredPort port) {
+    return !"reference.conf".equals(config.getValue(PORTS + port.name()).origin().resource());
   }
 
   /** Those of its last start; the usual ones, unless voters share its machine; then higher ones. */
@@ -75,7 +64,7 @@ public record PortClaim(Config config, Optional<Socket> claim) implements AutoCl
         Seeds.read(new SettingsReader(config)).listed().stream()
             .filter(seed -> host.equals(Place.LOOPBACK) || host.equals(seed.host()))
             .findFirst();
-    int usual = NodePort.REDIS.beside(neighbour.map(Seeds.Seed::port).orElse(Seeds.USUAL_PORT));
+    int usual = DeclaredPort.REDIS.beside(neighbour.map(Seeds.Seed::port).orElse(Seeds.USUAL_PORT));
     boolean shares = neighbour.isPresent() || host.equals(Place.LOOPBACK);
     IntStream higher =
         IntStream.iterate(
@@ -93,7 +82,8 @@ public record PortClaim(Config config, Optional<Socket> claim) implements AutoCl
       socket.bind(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), first + Place.PORTS_A_NODE - 1));
       // The claim is the usual memcached port, so a node with that role takes another one.
-      if (from(first).values().stream()
+      if (DeclaredPort.all().stream()
+          .map(port -> port.at(first, 0))
           .filter(port -> port < socket.getLocalPort())
           .allMatch(port -> Ports.isFree(host, port) && Ports.isFree(Place.LOOPBACK, port))) {
         return Optional.of(socket);

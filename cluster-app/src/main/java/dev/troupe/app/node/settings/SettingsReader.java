@@ -19,10 +19,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads keys below {@code troupe.node}; every complaint names the whole key. */
-@InternalApi
 public final class SettingsReader {
 
   /** The path of a node's settings. */

@@ -18,12 +18,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a node does whose address is not the one in the store's log. */
-@InternalApi
 public final class Relocation {
 
   private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);

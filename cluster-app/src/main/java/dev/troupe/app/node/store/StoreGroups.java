@@ -3,7 +3,7 @@ package dev.troupe.app.node.store;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.health.StatusExchange;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.GroupClient;
@@ -25,9 +25,6 @@ import org.apache.pekko.cluster.typed.Cluster;
 
 /** The store on this node, and what clients of Redis Cluster are told of its groups. */
 final class StoreGroups implements GroupClient, SlotMap.Divided {
-  /** In a node's status: it can be a member of a sharded store. */
-  static final String SHARDING = "sharding";
-
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
   private static final long MAP_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -48,7 +45,7 @@ final class StoreGroups implements GroupClient, SlotMap.Divided {
     this.node = node;
     this.own = own;
     this.store = own.client();
-    int slotsPort = node.ports().get(NodePort.SLOTS);
+    int slotsPort = node.port(DeclaredPort.named("slots"));
     this.slots = new StoreSlots(new SlotMap.Node(node.name(), node.self().host(), slotsPort));
   }
 
@@ -80,7 +77,6 @@ final class StoreGroups implements GroupClient, SlotMap.Divided {
 
   /** Adds what the others need to this node's status. */
   void tell(ObjectNode status) {
-    NodeStoreHost.tell(own.version(), status);
     status.put(ShardsClient.SPREAD, store.hosting().spread());
     slots.tell(status);
   }

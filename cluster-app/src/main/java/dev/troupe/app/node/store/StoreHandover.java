@@ -1,8 +1,8 @@
 package dev.troupe.app.node.store;
 
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.shards.GroupHandover;
 import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.StoreNode;
@@ -10,10 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Moves the groups of a spread store away from a node that leaves. */
-@InternalApi
 public final class StoreHandover {
   private StoreHandover() {}
 
@@ -30,9 +28,7 @@ public final class StoreHandover {
 
   static CompletionStage<Handover> of(ActorSystem<?> system, String leaving, ClusterView cluster) {
     if (ifSpread(system).isPresent()) {
-      return new GroupHandover(StoreNode.get(system))
-          .retire(leaving, false)
-          .thenApply(Handover::of);
+      return new GroupHandover(StoreNode.get(system)).retire(leaving, false);
     }
     boolean spread =
         cluster.nodes().stream()

@@ -1,9 +1,8 @@
 package dev.troupe.app.node.store;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.DeclaredService;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.node.health.RoleChanges;
@@ -11,6 +10,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.cluster.PortBinding;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.redis.RedisServer;
@@ -28,13 +28,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The replicated store: this node's members or its way to the voters, and the Redis ports in front
  * of it.
  */
-@InternalApi
 @ServiceSpec(
     role = StoreNode.ROLE,
     settings = "shards",
@@ -50,7 +48,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.services.KeyBackup",
             file = "store.bak",
             things = "keys"))
-public final class StoreService implements DeclaredService {
+public final class StoreService implements NodeService {
 
   /** After a node has come or gone, the others need two such steps to agree on the slots. */
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
@@ -70,11 +68,6 @@ public final class StoreService implements DeclaredService {
     return StoreHandover.ifSpread(here.system())
         .map(store -> store.admin().keep(staying))
         .orElseGet(() -> CompletableFuture.completedFuture(null));
-  }
-
-  /** True if this node's member of the first group knows who leads. */
-  public static boolean hasLeader(List<RaftStatus> members) {
-    return members.stream().anyMatch(member -> isStore(member) && member.leader().isPresent());
   }
 
   private static boolean isStore(RaftStatus member) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import dev.troupe.shards.Shards;
@@ -105,7 +105,7 @@ final class StoreSlots {
           if (store.path(VIEW).isNull() && hasStopped(json)) {
             told.remove(name);
           } else if (store.has(VIEW)) {
-            int port = json.path("ports").path(NodePort.SLOTS.key()).asInt();
+            int port = json.path("ports").path("slots").asInt();
             Node node = new Node(name, json.path("host").asText(), port);
             told.put(name, new Told(question.incarnation(), node, store.get(VIEW)));
           }
@@ -187,7 +187,7 @@ final class StoreSlots {
     }
     Address address = AddressFromURIString.parse(voters.get(name));
     String host = address.host().get().replaceAll("[\\[\\]]", "");
-    return new Node(name, host, NodePort.SLOTS.beside((Integer) address.port().get()));
+    return new Node(name, host, DeclaredPort.named("slots").beside((Integer) address.port().get()));
   }
 
   private static List<Range> ranges(List<String> owners, Map<String, Node> nodes) {

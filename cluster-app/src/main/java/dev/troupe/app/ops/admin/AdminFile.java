@@ -10,7 +10,6 @@ import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeFile;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.app.ops.StatusClient;
@@ -35,13 +34,11 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Reads the administrator's settings, and finds the cluster's voters through the hosts that they
  * list. So the file stays valid while one of those is a member.
  */
-@InternalApi
 public final class AdminFile {
   public static final String NAME = "admin.conf";
   private static final String SECTION = "troupe.admin";
@@ -128,7 +125,7 @@ public final class AdminFile {
     return new KnownCluster(file.getParent(), places, Optional.empty());
   }
 
-  private Place place(String name, String host, Map<NodePort, Integer> ports) {
+  private Place place(String name, String host, Map<String, Integer> ports) {
     return new Place(name, file.getParent(), ports, host, file, Optional.of(access));
   }
 

@@ -15,13 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Forwards a port of loopback to a node's admin port, so that a browser needs no certificate. It
  * adds no login: the node asks the browser for one.
  */
-@InternalApi
 public final class AdminTunnel implements Closeable {
   private static final int MOST_CONNECTIONS = 32;
 

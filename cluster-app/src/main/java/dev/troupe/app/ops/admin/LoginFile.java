@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * All that a user's commands need to reach a cluster. It travels as one file, and is kept as a
@@ -32,7 +31,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param authority the text of {@code ca.pem}
  * @param user NAME:SECRET
  */
-@InternalApi
 public record LoginFile(List<String> hosts, int port, String authority, String user) {
 
   /** The settings in the folder of a kept login. */

@@ -12,10 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Finds the NAME:SECRET by which a command logs in. */
-@InternalApi
 public final class CommandUser {
   /** The header of a command's request. Authorization may be taken by a service's own password. */
   public static final String HEADER = "Troupe-User";

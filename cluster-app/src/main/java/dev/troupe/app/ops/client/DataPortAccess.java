@@ -7,10 +7,8 @@ import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.app.ops.StatusClient;
 import java.io.IOException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Decides whether a command may use the data port, where no user's rights are checked. */
-@InternalApi
 public final class DataPortAccess {
 
   private DataPortAccess() {}

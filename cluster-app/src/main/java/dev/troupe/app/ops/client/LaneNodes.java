@@ -6,7 +6,6 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.net.Address;
@@ -16,12 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a command finds the nodes of a cluster that play a service, and how it may speak with them.
  */
-@InternalApi
 public final class LaneNodes {
 
   private static final Duration LIMIT = Duration.ofSeconds(3);
@@ -38,14 +35,14 @@ public final class LaneNodes {
     List<Address> found = new ArrayList<>();
     boolean answered = false;
     for (Place place : cluster.places()) {
-      int port = place.ports().get(NodePort.DATA);
+      int port = place.port("data");
       if (found.isEmpty()) {
         Optional<JsonNode> status = ask(place);
         answered |= status.isPresent();
         if (status.filter(node -> node.path("services").has(role)).isEmpty()) {
           continue;
         }
-        port = status.get().path("ports").path(NodePort.DATA.key()).asInt(port);
+        port = status.get().path("ports").path("data").asInt(port);
       }
       found.add(new Address(place.name(), place.host(), port, actor));
     }

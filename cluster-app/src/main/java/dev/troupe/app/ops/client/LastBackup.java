@@ -6,10 +6,8 @@ import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
 import java.io.IOException;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A command's report of a good backup to the nodes, whose metrics show its time. */
-@InternalApi
 public final class LastBackup {
   public static final String NAME = "backup";
   public static final String DONE = "/backup/done";
@@ -19,8 +17,7 @@ public final class LastBackup {
   /** A failure is only a warning, since the backup is good. */
   public static void report(KnownCluster cluster, Consumer<String> warnings) {
     for (NodeView node : new StatusClient().ask(cluster.places())) {
-      // The releases without a version lack the route.
-      if (node.status().filter(it -> it.path("build").has("version")).isPresent()) {
+      if (node.reachable()) {
         try {
           new ServiceClient(node.place(), NAME).call(DONE);
         } catch (IOException | CommandFailure e) {

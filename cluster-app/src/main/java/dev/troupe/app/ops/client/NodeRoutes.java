@@ -17,10 +17,8 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Opens a command's HTTP requests to a node: on loopback, or at its admin port. */
-@InternalApi
 public final class NodeRoutes {
   public static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
 

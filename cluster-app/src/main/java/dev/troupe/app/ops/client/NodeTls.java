@@ -10,10 +10,8 @@ import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The TLS with which a command reaches the Redis ports, by a node's configuration file. */
-@InternalApi
 public final class NodeTls {
   private static final String SECTION = "troupe.node.";
   private static final String CLIENTS = "troupe.clients.";

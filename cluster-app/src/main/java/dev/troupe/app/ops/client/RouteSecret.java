@@ -10,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a command shows to a service's route in place of a certificate or password, since the HTTP
@@ -19,7 +18,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param data the node's folder
  */
-@InternalApi
 public record RouteSecret(Path data, String role) {
   /** The header of a request that has it. */
   public static final String HEADER = "Troupe-Secret";

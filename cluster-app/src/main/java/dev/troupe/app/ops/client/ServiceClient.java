@@ -20,13 +20,11 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Calls a service at the HTTP port of a node. The node's {@code LongCalls} describes the answers.
  * No call is repeated, since it may have had its effect.
  */
-@InternalApi
 public record ServiceClient(Place node, String role, Duration silence) {
   /** A node at work writes a line several times a second. */
   private static final Duration SILENCE = Duration.ofMinutes(1);

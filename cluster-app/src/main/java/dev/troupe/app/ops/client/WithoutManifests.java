@@ -5,13 +5,11 @@ import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.jar.JarFile;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Hides the jars' manifests from Pekko, which at its start reads all of them to compare the
  * versions of its modules. That is half of the start, and our build has compared them already.
  */
-@InternalApi
 public final class WithoutManifests extends ClassLoader {
 
   public WithoutManifests(ClassLoader parent) {

@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The roles that {@code up --with} has added to a cluster: one a line, in its folder. */
-@InternalApi
 public final class AddedRoles {
 
   /** The settings that the nodes share. */

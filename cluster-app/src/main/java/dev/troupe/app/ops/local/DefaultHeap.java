@@ -10,17 +10,15 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The heaps, in MiB, of the nodes of one machine whose operator has given no options. They share a
  * quarter of its memory.
  */
-@InternalApi
 public record DefaultHeap(long voter, long worker) {
   static final String FILE = "default-heap";
 
-  /** The roles' default settings need so much, and so does a store that release 0.2 has filled. */
+  /** The roles' default settings need so much. */
   private static final long LEAST_OF_VOTER = 512;
 
   private static final long LEAST_OF_WORKER = 256;

@@ -1,21 +1,19 @@
 package dev.troupe.app.ops.local;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Place;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the file of a node without a vote may leave out, so that one file serves all of them: its
  * folder, its host and its ports. The node notes the last two in its folder, for the commands and
  * for its next start.
  */
-@InternalApi
 public final class FoundPlace {
   private static final String FILE = "node.place";
 
@@ -53,7 +51,13 @@ public final class FoundPlace {
         Json.MAPPER
                 .createObjectNode()
                 .put("host", host)
-                .set("ports", Place.portsJson(redis, http, cluster))
+                .set(
+                    "ports",
+                    JsonNodeFactory.instance
+                        .objectNode()
+                        .put("redis", redis)
+                        .put("http", http)
+                        .put("cluster", cluster))
             + "\n");
   }
 }

@@ -7,14 +7,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * When a process started, as text that tells it from a later one with the same pid. On Linux that
  * is the kernel's count of ticks since this boot, which no setting of the clock changes; elsewhere
  * it is the time of day.
  */
-@InternalApi
 public final class ProcessStart {
 
   /** What {@link #of} returns; {@code 0} where the system does not tell. */

@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The identity of a voter's folder. A node that starts on an empty disk draws a new one. */
-@InternalApi
 public record VoterFolder(String id, Instant made) {
   public static final String FILE = "voter-id";
 
@@ -28,7 +26,7 @@ public record VoterFolder(String id, Instant made) {
     }
   }
 
-  /** Empty also for a node of release 0.3 or before. */
+  /** Empty if the node has no vote, or could not read the file. */
   public static Optional<VoterFolder> in(JsonNode status) {
     return Optional.ofNullable(status.get(KEY))
         .map(

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,7 +51,6 @@ import picocli.CommandLine.ScopeType;
       ZkAdminCommands.Restore.class,
       ZkImportCommand.class,
     })
-@InternalApi
 public final class ZkCommand extends CommandGroup {
   private static final String SERVER = "([^\\s,/:\\[\\]]+|\\[[0-9a-fA-F:.]+\\]):[0-9]{1,5}";
 

@@ -7,18 +7,27 @@ await styles('/page/files/content.css');
 /** A little above the node's own limit. */
 const TIME_LIMIT = 45000;
 
-/** A table costs the node a JVM, so it is read once for each visit, and the rest does not wait. */
+/** The pauses after a failure, in milliseconds. They grow, because a damaged file stays damaged. */
+const FIRST_PAUSE = 3000;
+const MAX_PAUSE = 300000;
+
+/** A table costs the node a JVM, so a visit reads it only until that succeeds. The rest does not wait. */
 let latest = {};
 
 export async function contentOf(query, read) {
-  if (latest.query !== query) {
-    const own = (latest = { query, found: { loading: true } });
-    own.asked = read('head', query, TIME_LIMIT)
-      .catch(error => ({ failure: error.message }))
-      .then(found => Object.assign(own, { found }));
-  }
+  if (latest.query !== query) latest = { query, found: { loading: true }, due: 0, pause: FIRST_PAUSE };
   const own = latest;
-  await Promise.race([own.asked, new Promise(later => setTimeout(later, 300))]);
+  if (performance.now() >= own.due) {
+    own.due = Infinity;
+    const asked = read('head', query, TIME_LIMIT).catch(error => ({ failure: error.message })).then(found => {
+      own.found = found;
+      if (found.failure || found.trouble) {
+        own.due = performance.now() + own.pause;
+        own.pause = Math.min(MAX_PAUSE, 2 * own.pause);
+      }
+    });
+    await Promise.race([asked, new Promise(later => setTimeout(later, 300))]);
+  }
   return own.found;
 }
 
@@ -50,23 +59,22 @@ function versions(all, path, shown = all[0].number) {
     name(it.operation), !Number.isNaN(+new Date(it.millis)) && time(it.millis)])));
 }
 
-function text(found, path) {
-  const other = found.file !== path && link('files', { path: found.file }, name(found.file.split('/').at(-1)));
-  return section(other ? ['Text of ', other] : 'Text',
+function text(found, isFolder) {
+  return section('Text',
     h('pre', { tabindex: 0 }, found.text),
-    found.more && note(`The first ${bytes(found.bytes)}.`));
+    found.more && note(`The first ${bytes(found.bytes)}. `, isFolder && 'The files below have the rest.'));
 }
 
-export function content(found, { path, length }, version) {
+export function content(found, { path, kind, length }, version) {
   if (found.loading) return note('Reading the content…');
-  if (found.failure) return notice('warn', `No content: ${found.failure}.`);
+  if (found.failure) return notice('warn', `No content: ${found.failure}. Trying again.`);
   if (found.table) {
     const all = found.table.versions;
     return all.length === 0 ? rows(found.table) : [rows(found.table, version), versions(all, path, version)];
   }
   return [
     found.trouble && notice('warn', 'No rows: ', name(found.trouble)),
-    found.text ? text(found, path)
-      : found.file === path && length > 0 && !found.trouble && note('The file is neither text nor a table.'),
+    found.text ? text(found, kind === 'folder')
+      : kind !== 'folder' && length > 0 && !found.trouble && note('The file is neither text nor a table.'),
   ];
 }

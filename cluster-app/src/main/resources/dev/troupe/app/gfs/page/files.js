@@ -72,6 +72,7 @@ export default async function (query, read) {
   return {
     title: last(found.path) || 'Files',
     every: inside.loading ? 300 : 5000,
+    loading: inside.loading,
     body: [
       heading(breadcrumbs(found.path), !isFolder && download(found.path)),
       h('div', {}, content(inside, found, query.version)),

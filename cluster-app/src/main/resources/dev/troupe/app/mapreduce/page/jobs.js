@@ -1,6 +1,5 @@
 // The tab Jobs: #jobs lists them, #jobs?job=ID shows one, and #jobs?job=ID&task=map-3 one task.
-// A chain that the cluster drives is a job, whose page lists its steps. A pipeline that its command
-// drives is one entry of the list too, and #jobs?pipeline=ID shows its stages, which are jobs.
+// A chain or a pipeline is one entry, and each of its steps is a job below it.
 
 import {
   h, badge, bytes, code, count, duration, empty, heading, link, meter, name, note, notice, number,
@@ -13,6 +12,8 @@ await styles('/page/jobs/jobs.css');
 const LIVE = 500;
 const ENDED = 10000;
 const MOST_UNUSUAL = 20;
+const MAX_LISTED_INPUTS = 3;
+const MAX_LISTED_STEPS = 10;
 const TONES = { mapping: 'busy', reducing: 'busy', done: 'good', failed: 'bad' };
 
 const killed = job => job.error === 'killed';
@@ -31,79 +32,31 @@ function progress(job, kind) {
     : [h('small', {}, done(tasks)), meter(tasks.part, `${kind} phase`, kind)];
 }
 
-const stagesOf = (jobs, pipeline) => jobs.filter(job => job.stage?.pipeline === pipeline)
-  .sort((a, b) => Date.parse(a.accepted) - Date.parse(b.accepted));
+/** A pattern or a table's version is no path that the tab Files could open. */
+const input = path => (/[*?[{@]|^\/\.mapreduce\//.test(path) ? name(path) : link('files', { path }, name(path)));
 
-const stepsOf = (jobs, chain) => jobs.filter(job => job.chain === chain)
-  .sort((a, b) => Date.parse(a.accepted) - Date.parse(b.accepted));
-
-const pipelineLink = stage => link('jobs', { pipeline: stage.pipeline }, name(stage.name));
-
-/** Only its command knows whether a pipeline goes on after a stage, so that is left open. */
-function pipelinePhase(latest) {
-  return latest.phase === 'done' && !latest.stage.last
-    ? badge(`${latest.stage.number} of ${latest.stage.count} done`) : phase(latest);
+/** An output may not be there until its job is done. A step's paths are its chain's working folders. */
+function paths(job, maxInputs = Infinity) {
+  if (job.chain) return null;
+  const shown = job.inputs.slice(0, maxInputs);
+  const more = job.inputs.length - shown.length + job.omittedInputs;
+  return [': ', separated(shown.map(input), ', '), more > 0 && ` and ${number(more)} more`,
+    job.output && [' → ', job.phase === 'done' ? link('files', { path: job.output }, name(job.output)) : name(job.output)]];
 }
 
-const whole = stages => ({ accepted: stages[0].accepted, ended: stages.at(-1).ended });
-
-/** An output is there only once its job is done, and that of a chain's step goes with the chain. */
-const output = (job, path) => path && [' → ',
-  job.phase === 'done' && !path.startsWith('/.mapreduce/') ? link('files', { path }, name(path)) : name(path)];
+const stepLink = step => link('jobs', { job: step.job }, `Step ${step.job.split('-').at(-1)}`);
 
 function jobRow(job) {
+  const shown = job.steps.slice(-MAX_LISTED_STEPS);
   return [
     [link('jobs', { job: job.job }, job.job),
-      h('small', { class: 'detail' }, name(job.name), output(job, job.output))],
+      h('small', { class: 'detail' }, name(job.name), paths(job, MAX_LISTED_INPUTS)),
+      h('small', { class: 'detail' }, shown.length < job.steps.length && '… ', separated(shown.map(stepLink), ' · '))],
     phase(job), progress(job, 'map'), progress(job, 'reduce'), time(job.accepted), took(job, Date.now())];
 }
 
-function pipelineRow(stages) {
-  const latest = stages.at(-1);
-  return [
-    [pipelineLink(latest.stage),
-      h('small', { class: 'detail' }, `stage ${latest.stage.number} of ${latest.stage.count}: `, name(latest.stage.work),
-        output(latest, latest.stage.output))],
-    pipelinePhase(latest), progress(latest, 'map'), progress(latest, 'reduce'),
-    time(stages[0].accepted), took(whole(stages), Date.now())];
-}
-
-function stageRow(job) {
-  const counted = new Map(job.counters);
-  const rows = counter => (counted.has(counter) || job.phase === 'done') && number(BigInt(counted.get(counter) ?? 0));
-  return [
-    [link('jobs', { job: job.job }, `Stage ${job.stage.number}`), h('small', { class: 'detail' }, name(job.stage.work))],
-    phase(job), progress(job, 'map'), progress(job, 'reduce'), rows('rows in'), rows('rows out'), took(job, Date.now())];
-}
-
-/** The list has no counters, so each stage is asked for. */
-async function pipeline(id, read) {
-  const listed = stagesOf((await read('list')).jobs, id);
-  if (listed.length === 0) {
-    return { title: 'Jobs', every: ENDED, body: [empty('Nothing to show', h('p', {}, 'No stage of this pipeline is remembered.'))] };
-  }
-  const stages = await Promise.all(listed.map(stage => read('job', { job: stage.job })));
-  const latest = stages.at(-1);
-  const over = latest.phase === 'failed' || (latest.ended && latest.stage.last);
-  return {
-    title: latest.stage.name,
-    every: over ? ENDED : 1000,
-    body: [
-      heading(separated([link('jobs', {}, 'Jobs'), name(latest.stage.name)], ' / '), pipelinePhase(latest),
-        h('small', {}, `${count(latest.stage.count, 'stage')}, ${took(whole(stages), Date.now())}`, output(latest, latest.stage.output))),
-      table(['Stage', 'Phase', 'Map', 'Reduce', '#Rows in', '#Rows out', '#Time'], stages.map(stageRow)),
-      failure(latest),
-    ],
-  };
-}
-
 function list({ jobs, total }) {
-  const rows = jobs.flatMap(job => {
-    if (job.chain) return jobs.some(other => other.job === job.chain) ? [] : [jobRow(job)];
-    if (!job.stage) return [jobRow(job)];
-    const stages = stagesOf(jobs, job.stage.pipeline);
-    return job === stages.at(-1) ? [pipelineRow(stages)] : [];
-  });
+  const rows = jobs.map(jobRow);
   return {
     title: 'Jobs',
     every: 1000,
@@ -138,10 +91,18 @@ function attempts(job, history) {
   ];
 }
 
-function steps(jobs) {
-  return section('Steps', table(['Step', 'Phase', 'Map', 'Reduce', '#Time'], jobs.map(job => [
-    [link('jobs', { job: job.job }, `Step ${job.job.split('-').at(-1)}`), h('small', { class: 'detail' }, name(job.name))],
-    phase(job), progress(job, 'map'), progress(job, 'reduce'), took(job, Date.now())])));
+function stepRow(step) {
+  const counted = new Map(step.stage && step.counters);
+  const rows = counter => (counted.has(counter) || step.phase === 'done') && number(BigInt(counted.get(counter) ?? 0));
+  return [
+    [stepLink(step), h('small', { class: 'detail' }, name(step.stage ? `stage ${step.stage.number} of ${step.stage.count}: ${step.stage.work}` : step.name))],
+    phase(step), progress(step, 'map'), progress(step, 'reduce'), took(step, Date.now()),
+    ...(step.stage ? [rows('rows in'), rows('rows out')] : [])];
+}
+
+function steps(all) {
+  const counts = all.some(step => step.stage) ? ['#Rows in', '#Rows out'] : [];
+  return section('Steps', table(['Step', 'Phase', 'Map', 'Reduce', '#Time', ...counts], all.map(stepRow)));
 }
 
 function counters(job) {
@@ -189,12 +150,11 @@ async function latestLogs(query, read, ended) {
 }
 
 function jobBody(job, history, found, ownSteps) {
-  const parent = job.chain ? link('jobs', { job: job.chain }, job.chain) : job.stage && pipelineLink(job.stage);
+  const parent = job.chain && link('jobs', { job: job.chain }, job.chain);
   return [
     heading(separated([link('jobs', {}, 'Jobs'), parent, job.job].filter(Boolean), ' / '),
       phase(job),
-      // A stage's output is gone when its pipeline ends.
-      h('small', {}, name(job.name), !parent && output(job, job.output))),
+      h('small', {}, name(job.name), paths(job))),
     tiles(phaseTile(job, 'Map tasks', 'map'), phaseTile(job, 'Reduce tasks', 'reduce'),
       ['Time', took(job, history.now ?? Date.now()), 'accepted ', time(job.accepted)],
       ['Workers', number(job.workers), count(job.failures, 'failed attempt')]),
@@ -219,17 +179,17 @@ function taskBody(job, task, history, found) {
 }
 
 export default async function (query, read) {
-  if (query.pipeline) return pipeline(query.pipeline, read);
   if (!query.job) return list(await read('list'));
   // In this order, so that the time line of a job that has ended is whole.
   const job = await read('job', { job: query.job });
   const [history, found] = await Promise.all([
     orFailure(read('timeline', { job: job.job })), latestLogs(query, read, Boolean(job.ended))]);
-  // A chain has no attempts of its own.
-  const ownSteps = history.attempts?.length === 0 ? stepsOf((await read('list')).jobs, job.job) : [];
+  // A list has no counters, so each stage of a pipeline is asked for its rows.
+  const ownSteps = await Promise.all(job.steps.map(step => (step.stage ? read('job', { job: step.job }) : step)));
   return {
     title: query.task ?? job.job,
     every: job.ended && !found.asking && !history.failure ? ENDED : LIVE,
+    loading: found.loading,
     body: query.task ? taskBody(job, query.task, history, found) : jobBody(job, history, found, ownSteps),
   };
 }

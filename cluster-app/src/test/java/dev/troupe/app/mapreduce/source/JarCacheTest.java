@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -61,6 +62,15 @@ class JarCacheTest {
   private Object inodeOfEntry() throws IOException {
     assertThat(entries()).hasSize(1);
     return Files.getAttribute(entries().get(0), "fileKey");
+  }
+
+  @Test
+  void dataBesideTheSourceAreNotRead() throws IOException {
+    Path job = write("A.java", "class A { String text = \"one\"; }");
+    try (RandomAccessFile data = new RandomAccessFile(folder.resolve("data.csv").toFile(), "rw")) {
+      data.setLength(3L << 30); // more than an array holds
+    }
+    assertThat(classes(job)).contains("one");
   }
 
   @Test

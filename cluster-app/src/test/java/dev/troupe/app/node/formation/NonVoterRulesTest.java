@@ -119,9 +119,9 @@ class NonVoterRulesTest {
   @Test
   void itMayNotBeTooOldAndMayNotHaveAVotersName() {
     Admission voter = new Admission(new NonVoterList(folder));
-    JoinRequest older = new JoinRequest(W1, "w1", set("gfs"), true, set(), 0);
-    assertThat(voter.decide(older, known(5, N1, N2), 0)).isEmpty();
-    assertThat(voter.decide(older, known(6, N1, N2), 0)).contains(Admission.TOO_OLD);
+    JoinRequest older = new JoinRequest(W1, "w1", set("gfs"), true, set(), 6);
+    assertThat(voter.decide(older, known(6, N1, N2), 0)).isEmpty();
+    assertThat(voter.decide(older, known(7, N1, N2), 0)).contains(Admission.TOO_OLD);
     assertThat(voter.decide(request(W2, "n2"), known(6, N1, N2), 0).orElseThrow())
         .contains("name of a voter");
     assertThat(voter.admitted(0, Duration.ofSeconds(1))).isEmpty();

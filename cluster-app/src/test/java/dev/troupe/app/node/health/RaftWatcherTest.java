@@ -37,7 +37,20 @@ class RaftWatcherTest {
   }
 
   private static RaftStatus status(RoleName role, long term, String leader) {
-    return new RaftStatus("g", "n1", role, term, Optional.ofNullable(leader), 0, 0, 0, 0, ALONE);
+    return new RaftStatus(
+        "g",
+        "n1",
+        role,
+        term,
+        Optional.ofNullable(leader),
+        0,
+        0,
+        0,
+        0,
+        ALONE,
+        new RaftStatus.OnDisk(0, 0, 0),
+        new RaftStatus.Elections(0, 0),
+        Optional.empty());
   }
 
   @Test

@@ -62,7 +62,7 @@ public class AdminPortTest {
     CompletableFuture<Void> serves = new CompletableFuture<>();
     NodeRuntime node =
         new NodeRuntime(
-            config, NodeSettings.of(config), AllServices::start, () -> serves.complete(null));
+            config, NodeSettings.of(config), AllServices::start, chosen -> serves.complete(null));
     new Thread(
             () -> {
               try {

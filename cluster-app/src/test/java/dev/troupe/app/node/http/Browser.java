@@ -188,6 +188,21 @@ public final class Browser implements AutoCloseable {
     await("a link " + text, () -> eval(click, text).asBoolean());
   }
 
+  /** Gives the focus to the first link that has this text, and scrolls to it. */
+  void focus(String text) {
+    eval("[...document.links].find(it => it.textContent === arguments[0]).focus()", text);
+  }
+
+  String focused() {
+    return eval("document.activeElement.textContent").asText();
+  }
+
+  /** From now on just the requests for these patterns fail, as if their node were gone. */
+  void block(String... urls) {
+    devTools("Network.enable", Map.of());
+    devTools("Network.setBlockedURLs", Map.of("urls", List.of(urls)));
+  }
+
   /** The driver refuses a script while one document replaces another. */
   private static boolean holds(BooleanSupplier condition) {
     try {

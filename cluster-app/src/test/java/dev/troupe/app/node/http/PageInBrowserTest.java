@@ -107,6 +107,7 @@ class PageInBrowserTest {
       files();
       aTableWithTwoVersions();
       cellsStayText();
+      aResultInParts();
       textsAndDownloads();
       filesThatAreDamagedOrHuge();
       chains();
@@ -144,6 +145,12 @@ class PageInBrowserTest {
     assertThat(browser.eval(BROKEN_WORDS)).isEmpty();
     browser.follow("w1");
     browser.awaitText("served by w1", "all is well");
+    browser.block("*/page/*");
+    browser.awaitText("w1 does not answer", "Open this page on n1");
+    assertThat(browser.text()).doesNotContain("all is well");
+    check("silent");
+    browser.block();
+    browser.awaitText("all is well");
     browser.follow("Jobs");
     browser.awaitText("No jobs yet");
     check("no-jobs");
@@ -173,6 +180,7 @@ class PageInBrowserTest {
     browser.follow(ODD + "/");
     browser.awaitText(ODD + "099/");
     assertThat(browser.count("tbody tr")).isEqualTo(100);
+    backKeepsThePlace(ODD + "090/");
     browser.follow("Next entries");
     browser.awaitText(ODD + "100/");
     assertThat(browser.count("tbody tr")).isEqualTo(21);
@@ -184,6 +192,33 @@ class PageInBrowserTest {
     browser.follow("Next chunks");
     browser.awaitText("6,553,600", "Previous chunks", "n1");
     assertThat(browser.count("tbody tr")).isEqualTo(1);
+  }
+
+  private void backKeepsThePlace(String link) {
+    browser.focus(link);
+    int offset = browser.eval("scrollY").asInt();
+    assertThat(offset).isPositive();
+    browser.follow(link);
+    browser.awaitText("This folder is empty");
+    browser.eval("history.back()");
+    browser.awaitText("Next entries");
+    assertThat(browser.eval("scrollY").asInt()).isEqualTo(offset);
+    assertThat(browser.focused()).isEqualTo(link);
+  }
+
+  /** The first request for the content fails, and a file arrives before the focused one. */
+  private void aResultInParts() throws IOException {
+    await(gfs.writeString("/parts/part-r-00001", "first\n"));
+    await(gfs.writeString("/parts/part-r-00002", "second\n"));
+    browser.block("*/files/head*");
+    open(1, "#files?path=/parts");
+    browser.awaitText("No content");
+    browser.block();
+    browser.focus("part-r-00001");
+    await(gfs.writeString("/parts/part-r-00000", ""));
+    browser.awaitText("first\nsecond", "part-r-00000");
+    assertThat(browser.focused()).isEqualTo("part-r-00001");
+    check("parts");
   }
 
   /** Its screenshot is the manual's picture. */
@@ -311,27 +346,30 @@ class PageInBrowserTest {
     browser.awaitText("Task logs", "printed " + MARKUP);
     check("task");
     browser.follow("Jobs");
-    browser.awaitText(MARKUP + " → /failed", MARKUP + " → /held");
-    check("jobs");
+    browser.awaitText(MARKUP + ": /failed-in → /failed", MARKUP + ": /held-in → /held");
   }
 
   private void pipeline() throws IOException {
     await(gfs.writeString("/words", "a\nb\nc\na\nb\n"));
     String job = CommonestWords.class.getName();
+    browser.focus("/failed-in");
     new Commands(folder)
         .run(ExitCode.OK, "mr", "run", "--jar", jar(), "--job", job, "/words", "/top");
-    browser.awaitText("stage 2 of 2");
+    browser.awaitText("CommonestWords: /words → /top", "Step 1 · Step 2");
     assertThat(browser.count("tbody tr")).as("two jobs and the pipeline").isEqualTo(3);
-    browser.follow("CommonestWords");
+    assertThat(browser.focused()).isEqualTo("/failed-in");
+    check("jobs");
+    String id = browser.eval("document.querySelector('tbody a').textContent").asText();
+    browser.follow(id);
     browser.awaitElement(".heading .good");
     String rows =
         "[...document.querySelectorAll('td[data-title^=Rows]')].map(it => it.textContent).join()";
     assertThat(browser.eval(rows).asText()).isEqualTo("5,3,3,2");
     check("pipeline");
-    browser.follow("Stage 1");
+    browser.follow("Step 1");
     browser.awaitElement(".track .bar");
-    browser.awaitText("Jobs / CommonestWords / ", "stage 1 of 2");
-    browser.follow("CommonestWords");
+    browser.awaitText("Jobs / " + id + " / ", "stage 1 of 2");
+    browser.follow(id);
     browser.follow("/top");
     browser.awaitText("times", "2 rows");
   }
@@ -363,7 +401,7 @@ class PageInBrowserTest {
     open(0, "");
     browser.awaitText("w1 does not answer");
     nodes.stop(0);
-    browser.awaitText("n1 does not answer. Trying again", "Leaders");
+    browser.awaitText("n1 does not answer. Trying again", "troupe page finds a node", "Leaders");
     check("stale");
   }
 

@@ -45,7 +45,7 @@ class PageRoutesTest {
                   "gone", query -> CompletableFuture.failedFuture(new NoSuchElementException("no")),
                   "late", query -> late)));
 
-  private PageRoutes page = new PageRoutes("n1", true, panels);
+  private PageRoutes page = new PageRoutes("n1", true, panels, List.of(), false);
 
   private static HttpRequest get(String path) {
     return HttpRequest.GET("http://127.0.0.1:7411" + path);
@@ -103,7 +103,7 @@ class PageRoutesTest {
     body(HttpRequest.GET("http://localhost:9" + path), 200);
     body(HttpRequest.GET("http://troupe.invalid:7411" + path), 403);
     body(get(path).withMethod(HttpMethods.POST), 405);
-    page = new PageRoutes("n1", false, panels);
+    page = new PageRoutes("n1", false, panels, List.of(), false);
     assertThat(body(get(path), 404)).contains("troupe.node.page");
   }
 

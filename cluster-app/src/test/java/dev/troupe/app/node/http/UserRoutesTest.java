@@ -11,15 +11,14 @@ import org.junit.jupiter.api.Test;
 @Tag("users")
 class UserRoutesTest {
   @Test
-  void nodesOfAnEarlierReleaseAndSilentOnesCannotTakeAChange() throws IOException {
+  void silentNodesCannotTakeAChange() throws IOException {
     String statuses =
         """
         [{"name": "n1", "host": "127.0.0.1", "ports": {"cluster": 7412}, "users": false},
-         {"name": "n2", "host": "127.0.0.1", "ports": {"cluster": 7422}},
          {"name": "n3", "reachable": false}]
         """;
     var nodes = UserRoutes.nodes(Json.MAPPER.readTree(statuses));
     assertThat(nodes.present()).isEqualTo(Map.of("n1", "pekko://troupe@127.0.0.1:7412"));
-    assertThat(nodes.missing()).containsExactly("n2 is not upgraded yet", "n3 does not answer");
+    assertThat(nodes.missing()).containsExactly("n3 does not answer");
   }
 }

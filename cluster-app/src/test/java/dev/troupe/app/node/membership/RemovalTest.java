@@ -135,7 +135,7 @@ class RemovalTest {
     Await.until(
         () ->
             new MembersClient()
-                .ask(nodes.places().get(0), MembersClient.retire("n3"), LIMIT)
+                .post(nodes.places().get(0), "/members", MembersClient.retire("n3"), LIMIT)
                 .at("/services/gfs/state")
                 .asText()
                 .matches("moving|done"));
@@ -164,7 +164,8 @@ class RemovalTest {
   @Order(4)
   void soItIsForAScriptThatPostsTheRemoval() throws Exception {
     JsonNode group =
-        new MembersClient().ask(nodes.places().get(0), MembersClient.remove("n2"), LIMIT);
+        new MembersClient()
+            .post(nodes.places().get(0), "/members", MembersClient.remove("n2"), LIMIT);
     nodes.stop(1);
     assertThat(group.path("voters").fieldNames()).toIterable().containsExactly("n1", "n4");
     assertAllFilesAreWhole();

@@ -238,6 +238,20 @@ class FileCommandsTest {
             .orElseThrow();
   }
 
+  @Test
+  void aForcedCopyOfADeltaTableAddsVersionsAndChangesNone() throws IOException {
+    String entry = "t/_delta_log/0000000000000000000%d.json";
+    write(entry.formatted(0), 5);
+    troupe(0, "gfs put -r ~/t @/t");
+    write(entry.formatted(1), 7);
+    assertCopied(json("gfs put -r -f -T ~/t @/t"), 7, 1);
+
+    write(entry.formatted(1), 8);
+    assertThat(troupe(1, "gfs put -r -f -T ~/t @/t")).contains("a committed version");
+    assertThat(troupe(1, "gfs mv -f @/%s @/%s".formatted(entry.formatted(0), entry.formatted(1))))
+        .contains("a committed version");
+  }
+
   /** The source has a folder of its own name, as many projects have. */
   @ParameterizedTest
   @ValueSource(strings = {"gfs", "fs"})

@@ -16,7 +16,6 @@ import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
@@ -272,7 +271,7 @@ class FsCommandsTest {
     troupe(0, "fs mkdir /precious");
     Await.until(() -> second().services().at("/frangipani/usedBytes").asLong() > 0);
     assertThat(troupe(1, "members remove n2")).contains("n2 is not removed", "without voters");
-    assertThat(Ports.isFree(Place.LOOPBACK, second().ports().get(NodePort.SFTP))).isFalse();
+    assertThat(Ports.isFree(Place.LOOPBACK, second().port("sftp"))).isFalse();
   }
 
   @Test

@@ -10,7 +10,6 @@ import dev.troupe.app.node.BadSetting;
 import dev.troupe.app.node.NodeConfig;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import io.netty.handler.ssl.JdkSslContext;
@@ -92,9 +91,7 @@ class WebHdfsNodeTest {
 
   private static HttpResponse<String> send(
       HttpClient client, Place node, String method, String target, String body) throws Exception {
-    URI url =
-        URI.create(
-            "https://localhost:" + node.ports().get(NodePort.WEBHDFS) + "/webhdfs/v1" + target);
+    URI url = URI.create("https://localhost:" + node.port("webhdfs") + "/webhdfs/v1" + target);
     return client.send(
         HttpRequest.newBuilder(url)
             .method(method, HttpRequest.BodyPublishers.ofString(body))
@@ -128,6 +125,6 @@ class WebHdfsNodeTest {
     } finally {
       nodes.stop();
     }
-    assertThat(Ports.isFree(Place.LOOPBACK, places.get(0).ports().get(NodePort.WEBHDFS))).isTrue();
+    assertThat(Ports.isFree(Place.LOOPBACK, places.get(0).port("webhdfs"))).isTrue();
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,10 +19,10 @@ class ChosenPortTest {
   private final int cluster = Ports.freeBase(1) + 10;
 
   private int chosen(String more) {
-    return ports(more).get(NodePort.DATA);
+    return ports(more).get(DeclaredPort.named("data"));
   }
 
-  private Map<NodePort, Integer> ports(String more) {
+  private Map<DeclaredPort, Integer> ports(String more) {
     String own =
         """
         troupe.node {
@@ -39,21 +39,24 @@ class ChosenPortTest {
 
   @Test
   void anOptionalPortIsForItsRoleAloneAndGivesWay() throws IOException {
-    assertThat(ports("")).containsEntry(NodePort.SFTP, cluster + 2);
-    assertThat(ports("troupe.node.roles = [store, gfs]")).doesNotContainKey(NodePort.SFTP);
+    assertThat(ports("")).containsEntry(DeclaredPort.named("sftp"), cluster + 2);
+    assertThat(ports("troupe.node.roles = [store, gfs]"))
+        .doesNotContainKey(DeclaredPort.named("sftp"));
     assertThat(ports("troupe.node.ports.data = " + (cluster + 2)).values()).doesNotHaveDuplicates();
     try (ServerSocket taken =
         new ServerSocket(cluster + 2, 1, InetAddress.getByName("127.0.0.1"))) {
-      assertThat(ports("").get(NodePort.SFTP)).isNotNull().isNotEqualTo(taken.getLocalPort());
+      assertThat(ports("").get(DeclaredPort.named("sftp")))
+          .isNotNull()
+          .isNotEqualTo(taken.getLocalPort());
     }
   }
 
   @Test
   void theSlotsPortGivesWayToPortsThatOlderFilesName() {
     int usual = cluster + 4;
-    assertThat(ports("")).containsEntry(NodePort.SLOTS, usual);
+    assertThat(ports("")).containsEntry(DeclaredPort.named("slots"), usual);
     for (String key : List.of("ports.http", "ports.zookeeper", "members.n2.redis-port")) {
-      assertThat(ports("troupe.node." + key + " = " + usual).get(NodePort.SLOTS))
+      assertThat(ports("troupe.node." + key + " = " + usual).get(DeclaredPort.named("slots")))
           .isNotNull()
           .isNotEqualTo(usual);
     }
@@ -63,8 +66,8 @@ class ChosenPortTest {
   void theWebHdfsPortLeavesMonitoringItsNumber() {
     String monitoring = "troupe.node.monitoring { allowed-networks = [\"10.0.0.0/8\"], port = %d }";
     assertThat(ports(monitoring.formatted(cluster + 5)))
-        .containsEntry(NodePort.WEBHDFS, cluster + 6);
-    assertThat(ports(monitoring.formatted(cluster + 6)).get(NodePort.WEBHDFS))
+        .containsEntry(DeclaredPort.named("webhdfs"), cluster + 6);
+    assertThat(ports(monitoring.formatted(cluster + 6)).get(DeclaredPort.named("webhdfs")))
         .isNotNull()
         .isNotEqualTo(cluster + 6);
   }

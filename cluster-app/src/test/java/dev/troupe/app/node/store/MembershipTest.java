@@ -61,6 +61,19 @@ class MembershipTest {
   }
 
   private static RaftStatus status(RoleName role, long index, Configuration members) {
-    return new RaftStatus("kv", "n4", role, 1, Optional.of("n1"), index, index, index, 0, members);
+    return new RaftStatus(
+        "kv",
+        "n4",
+        role,
+        1,
+        Optional.of("n1"),
+        index,
+        index,
+        index,
+        0,
+        members,
+        new RaftStatus.OnDisk(0, 0, 0),
+        new RaftStatus.Elections(0, 0),
+        Optional.empty());
   }
 }

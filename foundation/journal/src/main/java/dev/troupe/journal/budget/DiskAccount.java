@@ -10,10 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One system's room in one folder. Any thread may call; only the methods that say so block. */
-@InternalApi
 public final class DiskAccount {
   private static final int WORTH_NAMING = 1 << 20;
 

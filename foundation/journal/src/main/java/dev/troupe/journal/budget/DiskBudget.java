@@ -16,12 +16,10 @@ import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.Dispatchers;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the accounts of all systems of one ActorSystem, and measures them in the background. */
-@InternalApi
 public final class DiskBudget implements Extension {
   private static final String SNAPSHOTS = "troupe.raft.snapshot-dir";
 
@@ -38,7 +36,6 @@ public final class DiskBudget implements Extension {
    *
    * @param folder that of its first account
    */
-  @InternalApi
   public record FileSystem(
       Path folder,
       long totalBytes,

@@ -7,15 +7,12 @@ import jnr.ffi.LibraryLoader;
 import jnr.ffi.Platform;
 import jnr.ffi.annotations.In;
 import jnr.ffi.annotations.Out;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /** The inodes of a file system, of which each file and folder takes one. */
-@InternalApi
 public record Inodes(long total, long free) {
 
   /** Public for the class that jnr-ffi generates. Java itself has no call that counts inodes. */
-  @InternalApi
   public interface LibC {
     int statvfs(@In byte[] path, @Out long[] fields);
   }

@@ -2,10 +2,8 @@ package dev.troupe.journal.budget;
 
 import java.util.List;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Formats numbers of bytes for people. */
-@InternalApi
 public final class Sizes {
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 

@@ -1,10 +1,8 @@
 package dev.troupe.net.audit;
 
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** What a line of the audit log tells of. Scripts rely on each {@link #word}. */
-@InternalApi
 public enum Action {
   USER_ADD(Kind.CHANGES),
   USER_REMOVE(Kind.CHANGES),

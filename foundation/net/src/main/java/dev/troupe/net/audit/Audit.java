@@ -15,13 +15,11 @@ import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The way to a node's audit log. Outside a node it drops all events. Any thread may call, and a
  * full disk fails no call.
  */
-@InternalApi
 public final class Audit implements Extension {
   private static final String DATA_PORT = "data";
   private static final Pattern NAMED_CLIENT = Pattern.compile(".*@([a-z_][a-z0-9_.-]{0,31})");

@@ -2,7 +2,6 @@ package dev.troupe.net.audit;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One line of the audit log, without its time and node.
@@ -10,7 +9,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param details further fields: texts, numbers, booleans and lists of texts. The log escapes and
  *     shortens them, but it cannot recognize a secret
  */
-@InternalApi
 public record AuditEvent(Action action, Origin origin, Map<String, Object> details) {
 
   /** The field that says {@link #UNKNOWN} or {@link #BEGUN}. Without it the line says "done". */

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Who has asked for something, and from where.
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param via the port, in lower case
  * @param from the client's IP address; empty if the port does not tell it
  */
-@InternalApi
 public record Origin(String user, String via, String from) {
 
   /** A command under the node's own account, at a socket in the node's folder. */

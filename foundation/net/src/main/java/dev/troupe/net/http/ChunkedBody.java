@@ -2,7 +2,6 @@ package dev.troupe.net.http;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
@@ -10,7 +9,6 @@ import org.apache.pekko.util.ByteStringBuilder;
  * Frames a request's chunked body anew, as one HTTP chunk for the bytes that have just arrived.
  * Pekko keeps a chunk in memory until it is whole, and clients send each write as one, of any size.
  */
-@InternalApi
 public final class ChunkedBody {
 
   private enum State {

@@ -16,7 +16,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -51,7 +50,6 @@ import org.apache.pekko.util.ByteString;
  * <p>On a crowded port, those who do nothing must leave room for others. There a connection ends
  * with its answer, and soon if none of its requests has been let in.
  */
-@InternalApi
 public final class HttpConnection {
 
   /** Elements that wait before TLS, where Pekko would keep 16. */

@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -36,7 +35,6 @@ import org.apache.pekko.stream.javadsl.Tcp;
  * Listens for outside clients of an HTTP protocol, and takes those that its settings allow. Beyond
  * the limit of connections they wait in the backlog, since a connection soon ends on a full port.
  */
-@InternalApi
 public final class HttpPort implements AutoCloseable {
 
   private static final int BACKLOG = 1024;

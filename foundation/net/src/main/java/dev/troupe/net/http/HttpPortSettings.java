@@ -7,7 +7,6 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys that the section of every HTTP client port has.
@@ -16,7 +15,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param crowdedWait for a first admitted request, while the port is more than half full
  * @param stallTimeout for the next byte in either direction
  */
-@InternalApi
 public record HttpPortSettings(
     PortAccess access, Duration requestWait, Duration crowdedWait, Duration stallTimeout) {
 

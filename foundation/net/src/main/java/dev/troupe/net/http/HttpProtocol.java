@@ -1,14 +1,12 @@
 package dev.troupe.net.http;
 
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.DefaultParsingErrorHandler$;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** A protocol behind an {@link HttpPort}. */
-@InternalApi
 public interface HttpProtocol {
 
   /**

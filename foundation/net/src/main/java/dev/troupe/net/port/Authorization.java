@@ -2,10 +2,8 @@ package dev.troupe.net.port;
 
 import java.util.Base64;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads HTTP's header of this name. */
-@InternalApi
 public final class Authorization {
   private Authorization() {}
 

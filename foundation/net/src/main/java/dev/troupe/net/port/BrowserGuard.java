@@ -3,10 +3,8 @@ package dev.troupe.net.port;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Keeps web pages from an HTTP port, which their user's browser reaches even on loopback. */
-@InternalApi
 public enum BrowserGuard {
   /** Admits no browser. */
   PROGRAMS,

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +11,6 @@ import org.slf4j.LoggerFactory;
  * Bounds the memory of a port's clients. Beyond the limit the one that holds most pays, not the one
  * that happens to come last.
  */
-@InternalApi
 public final class BufferBudget {
   private static final Logger LOG = LoggerFactory.getLogger(BufferBudget.class);
 
@@ -42,7 +40,6 @@ public final class BufferBudget {
   }
 
   /** One client's part. */
-  @InternalApi
   public final class Share {
     private final Object client;
     private final Runnable abort;

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tracks who one connection is, and what it may do with a system. A secret of the port's own
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * transaction or watch outlives it. From its login on it counts towards its user's share of the
  * port. Any thread may ask; only the connection's may log in.
  */
-@InternalApi
 public final class ClientLogin {
   private enum Level {
     NONE,

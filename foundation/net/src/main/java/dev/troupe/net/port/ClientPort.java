@@ -22,12 +22,10 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens for outside clients, and takes those that its {@link PortAccess} allows. */
-@InternalApi
 public final class ClientPort implements AutoCloseable {
   /** How many threads a port has, unless it is given some. */
   public static final int THREADS =

@@ -3,11 +3,9 @@ package dev.troupe.net.port;
 import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.users.Shares;
 import java.util.concurrent.Semaphore;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /** Counts a port's connections against its limit, whichever library has the sockets. */
-@InternalApi
 public final class ConnectionLimit {
   private final Complaints complaints = new Complaints();
   private final String setting;

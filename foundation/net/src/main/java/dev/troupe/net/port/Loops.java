@@ -13,14 +13,12 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The threads that accept a port's sockets, and those that read and write them.
  *
  * @param own whether the latter end with the port
  */
-@InternalApi
 public record Loops(
     EventLoopGroup acceptor,
     EventLoopGroup group,

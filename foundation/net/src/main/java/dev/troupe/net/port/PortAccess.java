@@ -13,7 +13,6 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Says where a client port listens, and whom it takes. What the port's own section leaves empty
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param tlsRequired whether clients on other machines must speak TLS
  */
-@InternalApi
 public record PortAccess(
     String section,
     String host,

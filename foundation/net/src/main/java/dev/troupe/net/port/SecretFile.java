@@ -9,10 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads passwords, tokens and keys as editors and shells save them, also those of Windows. */
-@InternalApi
 public final class SecretFile {
   private static final String MARK = "\uFEFF";
   private static final int MAX_BYTES = 16 << 20;

@@ -18,6 +18,7 @@ import javax.net.ssl.TrustManager;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The client's side of a {@link ClientPortTls}. */
+@InternalApi
 public final class ClientTls {
   private final SSLSocketFactory sockets;
   private final boolean checksHost;
@@ -38,7 +39,6 @@ public final class ClientTls {
   }
 
   /** Also trusts the first certificate of a server's file, but not its issuers. */
-  @InternalApi
   public static ClientTls trusting(Optional<Path> ca, Optional<Path> server) throws BadTlsFile {
     List<X509Certificate> trusted = new ArrayList<>();
     if (ca.isPresent()) {
@@ -51,14 +51,12 @@ public final class ClientTls {
   }
 
   /** For a port that demands a certificate of the files' authorities, and shows one. */
-  @InternalApi
   public static SSLContext mutual(PemFiles files) throws BadTlsFile {
     Credentials own = Credentials.checked(files);
     return RenewedContext.context(own, new TrustManager[] {PeerTrust.path(own.authorities())});
   }
 
   /** For a port with a certificate of these authorities, to which the client shows none. */
-  @InternalApi
   public static SSLContext anonymous(Path ca) throws BadTlsFile {
     return context(Certificates.in(ca, BadTlsFile.Part.CA));
   }
@@ -74,7 +72,6 @@ public final class ClientTls {
   }
 
   /** Trusts whom the context does, if the certificate names the host. */
-  @InternalApi
   public static ClientTls of(SSLContext context) {
     return new ClientTls(context.getSocketFactory(), true);
   }

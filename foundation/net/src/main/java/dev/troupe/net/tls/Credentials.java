@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * By what a process shows who it is, and whom it takes.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param key its private key
  * @param authorities whose certificates it takes; empty if it asks nobody for one
  */
+@InternalApi
 public record Credentials(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
 

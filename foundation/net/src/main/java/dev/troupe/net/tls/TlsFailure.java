@@ -5,8 +5,10 @@ import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Why two sides do not come to terms, for people. */
+@InternalApi
 public final class TlsFailure {
 
   private static final String ALERT = "Received fatal alert: ";

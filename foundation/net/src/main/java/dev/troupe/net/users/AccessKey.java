@@ -1,13 +1,11 @@
 package dev.troupe.net.users;
 
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A key for S3. The nodes must store its secret to check a signature, so it is a hash of the user's
  * secret, and opens no other port. Both parts are as long as Amazon's.
  */
-@InternalApi
 public record AccessKey(String secret) {
   /** The key that belongs to a user's secret. */
   public static AccessKey of(String userSecret) {

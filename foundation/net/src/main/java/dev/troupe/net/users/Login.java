@@ -3,13 +3,11 @@ package dev.troupe.net.users;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A user who has proved a secret or a key. Every answer comes from the current list, so a port asks
  * before each request. Any thread may ask.
  */
-@InternalApi
 public final class Login {
   private final Users users;
   private final String name;

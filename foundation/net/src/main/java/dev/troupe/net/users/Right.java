@@ -4,7 +4,6 @@ import dev.troupe.kryo.Growing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The right to read one system, or to read and write it.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param system a role's name
  * @param folder the right holds there and below; {@code /} for the whole system
  */
-@InternalApi
 @Growing
 public record Right(String system, String folder, boolean write) {
   /** The folder of a right to a whole system. */

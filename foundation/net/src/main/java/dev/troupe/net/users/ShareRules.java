@@ -1,14 +1,12 @@
 package dev.troupe.net.users;
 
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Decides how much of a bounded thing one user may hold. The end of each limit is a reserve. Until
  * the use reaches it, anybody gets what she asks for. Within it a user holds no more than she
  * leaves free, so something is always left for the next user, and the last for an administrator.
  */
-@InternalApi
 public final class ShareRules {
   /** The setting with the reserve's percentage. */
   public static final String RESERVE = "troupe.clients.reserve-percent";
@@ -16,13 +14,19 @@ public final class ShareRules {
   /** A percentage of a small limit would not let one command work. */
   private static final int LEAST_RESERVE = 8;
 
+  /** One unit for the next user, and one for an administrator. */
+  private static final int MIN_UNITS_KEPT = 2;
+
   private ShareRules() {}
 
   /** The most that a user may hold while the others hold so much. */
   static long share(long limit, long others, int reservePercent) {
-    long least = reservePercent == 0 ? 0 : Math.min(LEAST_RESERVE, limit / 3);
+    long least =
+        reservePercent == 0 ? 0 : Math.min(LEAST_RESERVE, Math.max(MIN_UNITS_KEPT, limit / 3));
     long reserve = Math.max(least, (long) (limit * (double) reservePercent / 100));
-    return Math.max(limit - reserve - others, (limit - others) / 2);
+    long free = limit - others;
+    // The smallest limits have no room for an administrator's unit beside two users'.
+    return Math.max(free - reserve, limit <= MIN_UNITS_KEPT ? Math.min(1, free) : free / 2);
   }
 
   /**

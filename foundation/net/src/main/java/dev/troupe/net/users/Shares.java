@@ -4,14 +4,12 @@ import dev.troupe.net.tls.Complaints;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
  * Counts each user's part of one bounded thing, and refuses by the {@link ShareRules}. Clients
  * without a user have only the limit. Safe for all threads.
  */
-@InternalApi
 public final class Shares {
   private static final String NO_USER = "";
 
@@ -33,7 +31,6 @@ public final class Shares {
   }
 
   /** What one connection or request holds. */
-  @InternalApi
   public final class Holding implements AutoCloseable {
     private String owner = NO_USER;
     private volatile long held;

@@ -4,7 +4,6 @@ import dev.troupe.kryo.Growing;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One user of the cluster.
@@ -14,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param sshKeys fingerprints, as {@code ssh-keygen -l} prints them
  * @param tag tells the user from earlier ones of the same name; empty for the first of a name
  */
-@InternalApi
 @Growing
 public record User(
     String name,
@@ -30,7 +28,7 @@ public record User(
   private static final Pattern TAG = Pattern.compile("[0-9a-f]{" + TAG_LENGTH + "}");
   private static final Pattern TAGGED = Pattern.compile("(.+)" + MARK + TAG);
 
-  /** An id is no longer than a name, since it stands where released commands expect one. */
+  /** An id is no longer than a name, since it stands wherever a name does. */
   private static final int LONGEST_BEFORE_TAG = 32 - MARK.length() - TAG_LENGTH;
 
   /** Refuses a name that some protocol would have to quote. */
@@ -42,7 +40,7 @@ public record User(
     rights = List.copyOf(rights);
     secrets = List.copyOf(secrets);
     sshKeys = List.copyOf(sshKeys);
-    tag = tag == null ? "" : tag; // stored by release 0.5
+    tag = tag == null ? "" : tag; // stored without one
     if (!tag.isEmpty() && !TAG.matcher(tag).matches()) {
       throw new IllegalArgumentException("a user's tag has 8 hexadecimal digits");
     }

@@ -23,7 +23,6 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * This node's view of the cluster's users, against which its ports check logins. It is empty and
  * demands no login until the node fills it. No method blocks.
  */
-@InternalApi
 public final class Users implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
   private static final String ALWAYS = "troupe.clients.login-required";

@@ -13,7 +13,6 @@ import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The hashes of one secret, in hex, for each kind of login. A further protocol adds a component.
@@ -26,7 +25,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param delegationSha256 for the {@link #delegation} secret
  * @param s3Secret the secret of its {@link AccessKey}
  */
-@InternalApi
 @Growing
 public record Verifier(
     String sha256,

@@ -17,7 +17,7 @@ class ClientLoginTest {
   private static final User ANN = User.of("ann", "a", Right.parse("store", true));
 
   private final Users users = new Users();
-  private final ConnectionLimit limit = new ConnectionLimit("max-connections", 3);
+  private final ConnectionLimit limit = new ConnectionLimit("max-connections", 4);
   private final List<EmbeddedChannel> channels = new ArrayList<>();
 
   private ClientLogin connect() {
@@ -51,8 +51,9 @@ class ClientLoginTest {
     passTenSeconds();
     assertThat(channels).map(EmbeddedChannel::isOpen).containsExactly(true);
     connect().byToken("a");
+    connect().byToken("a");
     passTenSeconds();
-    assertThat(channels).map(EmbeddedChannel::isOpen).containsExactly(false, true);
+    assertThat(channels).map(EmbeddedChannel::isOpen).containsExactly(false, true, true);
   }
 
   private void passTenSeconds() {

@@ -39,7 +39,16 @@ class SharesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1024, 922, 51, 51", "64, 56, 4, 4", "32, 24, 4, 4", "3, 2, 0, 1", "1, 1, 0, 0"})
+  @CsvSource({
+    "1024, 922, 51, 51",
+    "64, 56, 4, 4",
+    "32, 24, 4, 4",
+    "5, 3, 1, 1",
+    "4, 2, 1, 1",
+    "3, 1, 1, 1",
+    "2, 1, 1, 0",
+    "1, 1, 0, 0"
+  })
   void eachUserLeavesSomethingToTheNext(int limit, int first, int second, int administrator) {
     Shares shares = new Shares(limit, "places");
     assertThat(takeAll(shares, user("ann"))).isEqualTo(first);

@@ -2,6 +2,7 @@ package dev.troupe.testkit.sim;
 
 import java.time.Duration;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A {@link SimReport} that tells by {@link Counts} what was put to the test.
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * @param steps tasks that ran
  * @param traceHash stands for the whole run: two runs that differ in anything differ in it
  */
+@InternalApi
 public record CountedReport(
     long seed,
     Duration virtual,

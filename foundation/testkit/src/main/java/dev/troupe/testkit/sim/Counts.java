@@ -5,12 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A {@link Coverage} of counts by name, told in the order in which they were first named.
  *
  * @param byName what was counted, in plural, and how often there was such a thing
  */
+@InternalApi
 public record Counts(Map<String, Long> byName) implements Coverage<Counts> {
 
   /** Of no run. */

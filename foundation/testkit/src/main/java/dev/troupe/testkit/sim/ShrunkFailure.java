@@ -3,8 +3,10 @@ package dev.troupe.testkit.sim;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apache.pekko.annotation.InternalApi;
 
 /** How a simulated run failed that was made small; stack trace and cause are those of that run. */
+@InternalApi
 public final class ShrunkFailure extends AssertionError {
   private final transient List<SimEvent> events;
   private final int runs;

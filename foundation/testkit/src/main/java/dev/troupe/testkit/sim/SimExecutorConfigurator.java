@@ -2,6 +2,7 @@ package dev.troupe.testkit.sim;
 
 import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -14,6 +15,7 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
  * takes its time. With {@code simulated-delay-chance} only so many of them, from 0 to 1. Both are
  * drawn for each task.
  */
+@InternalApi
 public final class SimExecutorConfigurator extends ExecutorServiceConfigurator {
   private final Incarnation incarnation;
   private final long leastDelay;

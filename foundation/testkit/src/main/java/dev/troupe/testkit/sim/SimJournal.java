@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -18,6 +19,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * serializers. Tags are not kept: nothing in the simulation queries by them. Made by Pekko, by
  * name; not for callers.
  */
+@InternalApi
 public final class SimJournal extends AsyncWriteJournal {
   private final Incarnation life;
   private final SimDisk disk;

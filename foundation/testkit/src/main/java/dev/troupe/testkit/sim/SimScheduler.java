@@ -4,11 +4,13 @@ import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.event.LoggingAdapter;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 /** Pekko's scheduler on the node's virtual clock. Made by Pekko, by name; not for callers. */
+@InternalApi
 public final class SimScheduler extends AbstractScheduler {
   private final Incarnation incarnation;
 

@@ -2,6 +2,7 @@ package dev.troupe.testkit.sim;
 
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -13,6 +14,7 @@ import scala.concurrent.Future;
  * The snapshot store of a simulated node, on its {@link SimDisk}. Made by Pekko, by name; not for
  * callers.
  */
+@InternalApi
 public final class SimSnapshotStore extends SnapshotStore {
   private final Incarnation life;
   private final SimDisk disk;

@@ -8,6 +8,7 @@ import org.apache.pekko.annotation.InternalApi;
  * What goes wrong in whole runs of a system whose nodes keep files: bad links, a {@link Nemesis}
  * with all that it knows, and now and then the power of all nodes at once.
  */
+@InternalApi
 public final class UsualFaults {
 
   private static final LinkProfile LINKS =
@@ -37,7 +38,6 @@ public final class UsualFaults {
   }
 
   /** The power of all nodes; each comes back by itself. */
-  @InternalApi
   public static void mayFail(Sim sim, boolean stopped) {
     if (stopped || sim.random().nextInt(5) > 0) {
       sim.trace("the power stays");

@@ -15,11 +15,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.pattern.Patterns;
 
 /** Finds the user who has signed a request. */
-@InternalApi
 public final class Authentication {
   private final ActorSystem<?> system;
   private final Users users;

@@ -16,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An identified client, with its current rights to GFS. GFS has no links and resolves no {@code
@@ -24,7 +23,6 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param login empty if the cluster had no users
  */
-@InternalApi
 public record Caller(
     Users users, Optional<Login> login, Optional<ChunkSignatures> chunks, InetAddress client) {
   private static final String SYSTEM = "gfs";

@@ -7,10 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The algorithms of S3's checksums. */
-@InternalApi
 public enum Algorithm {
   CRC32(0xEDB88320L),
   CRC32C(0x82F63B78L),

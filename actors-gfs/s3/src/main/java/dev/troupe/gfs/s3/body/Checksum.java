@@ -7,14 +7,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The checksum of an object or a part.
  *
  * @param value in base64; a checksum of the parts' checksums ends with a dash and their number
  */
-@InternalApi
 public record Checksum(Algorithm algorithm, String value) {
   public static final String ALGORITHM = "x-amz-checksum-algorithm";
   public static final String TYPE = "x-amz-checksum-type";

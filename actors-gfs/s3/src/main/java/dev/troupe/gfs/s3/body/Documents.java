@@ -8,12 +8,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.util.ByteString;
 
 /** Reads the bodies that must be held whole. Long ones share one budget of memory. */
-@InternalApi
 public final class Documents {
 
   /** Enough for 10,000 parts with their checksums. */

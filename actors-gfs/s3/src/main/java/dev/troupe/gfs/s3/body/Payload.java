@@ -14,14 +14,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
 /** Decodes one request's body, and verifies it against all that the request declares. */
-@InternalApi
 public final class Payload {
   public static final String SHA256_HEADER = "x-amz-content-sha256";
   public static final String UNSIGNED = "UNSIGNED-PAYLOAD";

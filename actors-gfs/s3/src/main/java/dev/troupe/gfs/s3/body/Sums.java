@@ -2,11 +2,9 @@ package dev.troupe.gfs.s3.body;
 
 import java.util.HexFormat;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /** Computes the length, MD5 and checksum of the bytes that are stored. */
-@InternalApi
 public final class Sums {
 
   /** The sums of all the bytes; {@code md5} is in hex. */

@@ -22,11 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Completes an upload. The master publishes the object and deletes the upload in one step. */
-@InternalApi
 public final class Completion {
   private static final String SIZE = "x-amz-mp-object-size";
 

@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Aborts the uploads that have long had no new part. Every port does so; they need no leader. */
-@InternalApi
 public final class UploadExpiry {
   private static final Logger LOG = LoggerFactory.getLogger(UploadExpiry.class);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);

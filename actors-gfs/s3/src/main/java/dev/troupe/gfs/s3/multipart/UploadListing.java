@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -21,7 +20,6 @@ import org.apache.pekko.stream.javadsl.Source;
  * Lists a bucket's uploads by key. They are stored by id, so each page reads all, and keeps the
  * first.
  */
-@InternalApi
 public final class UploadListing {
   private static final Comparator<String> UTF8_ORDER =
       Comparator.comparing(key -> key.getBytes(UTF_8), Arrays::compareUnsigned);

@@ -20,11 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Starts and aborts uploads, and stores and lists their parts. */
-@InternalApi
 public final class Uploads {
   private final Call call;
   private final S3Request request;

@@ -12,12 +12,10 @@ import dev.troupe.gfs.s3.wire.S3Request;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.util.ByteString;
 
 /** An admitted request. */
-@InternalApi
 public record Call(
     Operation operation, S3Request request, HttpEntity body, Caller caller, Storage storage) {
 

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -25,7 +24,6 @@ import org.apache.pekko.util.ByteString;
  * @param algorithm of a checksum that it must get
  * @param chunkSize from the length, which is -1 if it is not known
  */
-@InternalApi
 public record Destination(
     ObjectKey key,
     Condition condition,

@@ -14,11 +14,9 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The three forms of a bucket's listing. */
-@InternalApi
 public final class Listings {
   private final Call call;
   private final S3Request request;

@@ -18,14 +18,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * Translates between S3's headers and an object's stored metadata. The stored names are part of the
  * data's format, and short because the master holds them in its heap.
  */
-@InternalApi
 public final class Metadata {
 
   /** The id of the upload that has made the object. */

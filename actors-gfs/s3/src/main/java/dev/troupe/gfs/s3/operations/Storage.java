@@ -19,14 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** The port's access to GFS, and the memory that its requests share. */
-@InternalApi
 public record Storage(
     ActorSystem<?> system, Supplier<Gfs> client, Transfers transfers, Documents documents) {
   private static final int PAGE = 1000;

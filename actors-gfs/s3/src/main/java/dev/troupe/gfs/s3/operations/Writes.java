@@ -17,11 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** PutObject and CopyObject. */
-@InternalApi
 public final class Writes {
 
   /** A copy begins again if its source changes between the look at it and the master's decision. */

@@ -4,10 +4,8 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The bytes of an object from {@code begin} up to, but without, {@code end}. */
-@InternalApi
 public record ByteRange(long begin, long end) {
   private static final Pattern FORM = Pattern.compile("bytes=(?!-$)(\\d*)-(\\d*)");
 

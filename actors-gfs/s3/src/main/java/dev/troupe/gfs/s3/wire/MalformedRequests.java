@@ -1,6 +1,5 @@
 package dev.troupe.gfs.s3.wire;
 
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -9,7 +8,6 @@ import org.apache.pekko.http.scaladsl.model.StatusCode;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 
 /** Answers what is not HTTP, or too long, with S3's error. */
-@InternalApi
 public final class MalformedRequests extends ParsingErrorHandler {
 
   @Override

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.gfs.objects.ObjectKey;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A bucket and a key in it.
@@ -13,7 +12,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param bucket empty in a request for the whole service
  * @param key empty in a request for the bucket
  */
-@InternalApi
 public record ObjectName(String bucket, String key) {
   private static final int MOST_KEY_BYTES = 1024;
   private static final Pattern BUCKET = Pattern.compile("\\w[\\w.-]{0,254}");

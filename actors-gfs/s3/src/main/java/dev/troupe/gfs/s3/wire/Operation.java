@@ -1,14 +1,12 @@
 package dev.troupe.gfs.s3.wire;
 
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The operations of the port, each with the parameter that selects it and the others that it takes.
  * A change refuses any further parameter, or a PUT of an unknown subresource would overwrite the
  * object. A read passes over those that mean nothing to S3 either.
  */
-@InternalApi
 public enum Operation {
   LIST_BUCKETS("GET", Target.SERVICE, "", "prefix|max-buckets|continuation-token|bucket-region"),
   CREATE_BUCKET("PUT", Target.BUCKET, "", ""),

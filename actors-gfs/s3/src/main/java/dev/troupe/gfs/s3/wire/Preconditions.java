@@ -5,10 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The conditional headers of a request (RFC 9110, §13). */
-@InternalApi
 public record Preconditions(
     Optional<String> match,
     Optional<String> noneMatch,

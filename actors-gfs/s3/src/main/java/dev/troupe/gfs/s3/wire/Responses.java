@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -25,7 +24,6 @@ import org.apache.pekko.util.ByteString;
 import scala.Option;
 
 /** The forms of the port's answers. */
-@InternalApi
 public final class Responses {
 
   /** Well below the 30 s after which the SDKs give up. */

@@ -1,9 +1,6 @@
 package dev.troupe.gfs.s3.wire;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** S3's error codes, with their statuses. */
-@InternalApi
 public enum S3Error {
   AUTHORIZATION_HEADER_MALFORMED(400, "AuthorizationHeaderMalformed"),
   AUTHORIZATION_QUERY_MALFORMED(400, "AuthorizationQueryParametersError"),

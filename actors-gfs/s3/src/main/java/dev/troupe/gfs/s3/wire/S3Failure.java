@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A failed request, as the client is told of it. */
-@InternalApi
 public final class S3Failure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(S3Failure.class);
@@ -72,7 +70,6 @@ public final class S3Failure extends RuntimeException {
       case BAD_KEY, CONFLICT -> S3Error.INVALID_ARGUMENT;
       case METADATA_TOO_LARGE -> S3Error.METADATA_TOO_LARGE;
       case SOURCE_CHANGED -> S3Error.CONFLICT;
-      case NOT_UPGRADED -> S3Error.UNAVAILABLE;
     };
   }
 

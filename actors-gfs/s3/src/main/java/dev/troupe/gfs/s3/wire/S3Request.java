@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
@@ -18,7 +17,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
  * @param rawPath as the client has sent and signed it
  * @param headers by their names in lower case, with those that a presigned URL has in its query
  */
-@InternalApi
 public record S3Request(
     String method,
     String rawPath,

@@ -4,11 +4,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.DateTime;
 
 /** S3's forms of a time. Listings give whole seconds, so that they agree with the headers. */
-@InternalApi
 public final class Times {
   private Times() {}
 

@@ -3,10 +3,8 @@ package dev.troupe.gfs.s3.wire;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Refuses requests for features that the port lacks, so that no client relies on them. */
-@InternalApi
 public final class Unsupported {
   private static final Pattern FEATURES =
       Pattern.compile(

@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Percent-encoding as S3 defines it. The JDK's is for forms, and replaces bad UTF-8 silently. */
-@InternalApi
 public final class UriText {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 

@@ -13,11 +13,9 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 
 /** An element of a request's XML, without attributes and namespace. */
-@InternalApi
 public record XmlElement(String name, String text, List<XmlElement> children) {
   private static final int MOST_DEPTH = 4;
 

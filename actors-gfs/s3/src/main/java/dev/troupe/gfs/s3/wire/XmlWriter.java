@@ -2,13 +2,11 @@ package dev.troupe.gfs.s3.wire;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
 
 /** Builds the XML of an answer. Values always stay text. */
-@InternalApi
 public final class XmlWriter {
   static final ByteString DECLARATION =
       ByteString.fromString("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");

@@ -18,17 +18,14 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Starts the drivers that the registry gives to this node, and sends their heartbeats. A driver is
  * stopped when the registry refuses one, or has not answered within the client's time limit.
  */
-@InternalApi
 public final class DriverHost extends AbstractBehavior<DriverHost.Command> {
 
   /** The actor's messages, which are all its own. */
-  @InternalApi
   public sealed interface Command {}
 
   /**
@@ -36,7 +33,6 @@ public final class DriverHost extends AbstractBehavior<DriverHost.Command> {
    *
    * @param folder takes their jars, and is empty at the node's start
    */
-  @InternalApi
   public record Setup(
       Network network,
       Supplier<MapReduceClient> registry,

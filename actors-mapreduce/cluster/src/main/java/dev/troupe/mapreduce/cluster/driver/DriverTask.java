@@ -26,13 +26,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs a chain's own code, as the mapper of one empty line. So it has a task's JVM, log and limits.
  * Journals and the job's class loader have this class's name.
  */
-@InternalApi
 public final class DriverTask implements Mapper<Long, String, String, String> {
 
   private static final String SOCKET = "job.chain.socket";
@@ -105,7 +103,6 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
         work.jars().isEmpty()
             ? JobLoader.of(Thread.currentThread().getContextClassLoader())
             : JobLoader.of(work.jars().stream().map(shared::resolve).toList())) {
-      loader.warningsTo(text -> System.err.println("warning: " + text));
       Chain chain =
           loader.chain(name).orElseThrow(() -> new InvalidJobException(name + " is no chain"));
       return DriverCall.end(new Replay(work.order(), node, files, loader).toEnd(chain));

@@ -18,11 +18,10 @@ import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.migration.HashedParameters;
 import dev.troupe.mapreduce.task.ChainRun;
-import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.files.InputNotes;
-import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.PlainText;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +52,7 @@ final class Replay implements ChainRun.Backend {
   private final ChainOutput table;
   private final ChainRun.Backend cluster;
   private final Map<String, byte[]> writtenEarlier = new HashMap<>();
-  private final SortedMap<String, Long> warnings = new TreeMap<>();
+  private final SortedMap<String, Long> notes = new TreeMap<>();
   private int step;
   private int listings;
 
@@ -64,22 +63,23 @@ final class Replay implements ChainRun.Backend {
     this.loader = loader;
     this.folder = ChainJob.folder(order.job());
     this.parameters = new TreeMap<>(order.spec().parameters());
-    List.of(ChainJob.CLASS, JobKey.DIGEST, JobFormat.NEEDS).forEach(parameters::remove);
+    List.of(ChainJob.CLASS, JobKey.DIGEST, HashedParameters.FORMAT.getKey())
+        .forEach(parameters::remove);
     // No registry, since steps are begun here.
-    this.submission = new JobSubmission(files, null, loader, JobAttachments.NONE);
+    this.submission = new JobSubmission(files, null, loader, JobAttachments.NONE, Optional.empty());
     this.table = new ChainOutput(files, folder, output(), order.spec().inputs(), parameters);
     this.cluster = submission.backend(folder, table);
   }
 
-  /** The status has the warnings of all steps, as nobody may have watched them. */
+  /** The status has the notes of all steps, as nobody may have watched them. */
   JobStatus toEnd(Chain chain) throws InterruptedException {
     if (order.steps() == 0) {
       table.checkFree();
     }
     ChainRun run = new ChainRun(this, order.spec().inputs(), folder, parameters);
     JobStatus end = loader.call(chain.getClass().getName(), () -> run.toEnd(chain, output()));
-    warnings.putAll(end.counters());
-    return end.withCounters(warnings);
+    notes.putAll(end.counters());
+    return end.withCounters(notes);
   }
 
   @Override
@@ -96,7 +96,7 @@ final class Replay implements ChainRun.Backend {
       status = ask(DriverCall.run(step, hash, Optional.of(submission.withBounds(spec))));
     }
     JobStatus ended = status.phase().isLast() ? status : await(node.whenEnded(id));
-    ended.counters().forEach(this::keepIfWarning);
+    ended.counters().forEach(this::keepIfNote);
     return ended;
   }
 
@@ -110,7 +110,7 @@ final class Replay implements ChainRun.Backend {
     if (WriteMode.of(parameters) == WriteMode.FAIL) {
       return Map.of();
     }
-    // Steps that a driver of an earlier release has begun had none.
+    // Steps that were begun without this file had none.
     byte[] first =
         once(
             folder + "/kept",
@@ -122,6 +122,11 @@ final class Replay implements ChainRun.Backend {
         .asMap()
         .forEach((name, value) -> kept.put(name, value.asString()));
     return kept;
+  }
+
+  @Override
+  public void tellCommit(Map<String, String> more) {
+    table.tellCommit(more);
   }
 
   @Override
@@ -141,10 +146,10 @@ final class Replay implements ChainRun.Backend {
     return texts.isEmpty() ? Optional.empty() : Optional.of(TableShape.parse(texts));
   }
 
-  private void keepIfWarning(String counter, long amount) {
+  private void keepIfNote(String counter, long amount) {
     SortedMap<String, Long> alone = new TreeMap<>(Map.of(counter, amount));
-    if (!InputWarnings.of(alone).isEmpty() || !InputNotes.lines(alone).isEmpty()) {
-      warnings.putIfAbsent(counter, amount);
+    if (!InputNotes.lines(alone).isEmpty()) {
+      notes.putIfAbsent(counter, amount);
     }
   }
 
@@ -203,9 +208,18 @@ final class Replay implements ChainRun.Backend {
   }
 
   @Override
-  public List<String> checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {
+  public void checkInput(String input, Optional<Class<?>> row, Map<String, String> given) {
     // Once a step has begun, an earlier driver has passed this check.
-    return step >= order.steps() ? cluster.checkInput(input, row, given) : List.of();
+    if (step >= order.steps()) {
+      cluster.checkInput(input, row, given);
+    }
+  }
+
+  @Override
+  public void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> given) {
+    if (step >= order.steps()) {
+      cluster.checkOptionals(inputs, row, given);
+    }
   }
 
   @Override

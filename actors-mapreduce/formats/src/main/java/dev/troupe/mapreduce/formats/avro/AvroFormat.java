@@ -11,10 +11,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Avro. A split needs the header, and the blocks behind the sync markers that begin in it. */
-@InternalApi
 public final class AvroFormat implements BinaryFormat {
   private static final int FIRST_LOOK = 128 << 10;
 

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Troupe's note of a file's whole row. Parquet has no place for the type of a column that stands in
  * a folder's name, or for a column that has no type yet.
  */
-@InternalApi
 public final class DeclaredColumns {
   public static final String KEY = "troupe.columns";
 

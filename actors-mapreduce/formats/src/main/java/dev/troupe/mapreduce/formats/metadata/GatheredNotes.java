@@ -18,13 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.arrow.flatbuf.Schema;
 import org.apache.arrow.flatbuf.Type;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Gathers the notes of Arrow, pandas and GeoParquet for {@link KeptNotes}. The files must agree on
  * what their values mean. For the rest the first one counts, as it does for those programs.
  */
-@InternalApi
 public final class GatheredNotes implements TypeNotes {
   static final String GEO = "geo";
 

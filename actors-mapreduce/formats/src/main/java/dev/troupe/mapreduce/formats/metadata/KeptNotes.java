@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The {@link GatheredNotes} of a table's old files, as the writer of a new one takes them. */
-@InternalApi
 public final class KeptNotes {
   private final Map<String, ArrowField> fields = new HashMap<>();
   private final Map<String, String> others = new TreeMap<>();

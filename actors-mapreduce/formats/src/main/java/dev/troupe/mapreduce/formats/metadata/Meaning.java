@@ -5,14 +5,12 @@ import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.BadValue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a file's metadata says about its rows, or about a part of them. It refuses a column with a
  * {@link BadValue}. Programs pass metadata on while they change columns, so a meaning leaves alone
  * any stored type that it does not expect.
  */
-@InternalApi
 public interface Meaning {
   Meaning AS_STORED = new Meaning() {};
 

@@ -2,23 +2,23 @@ package dev.troupe.mapreduce.formats.metadata;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.Constraints;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The notes of a Parquet file.
  *
  * @param writer the name and version of the program that wrote it
  */
-@InternalApi
 public record ParquetMetadata(String writer, Map<String, String> notes) {
 
   /** Whether a note with this key can matter. */
@@ -28,6 +28,8 @@ public record ParquetMetadata(String writer, Map<String, String> notes) {
                 PandasTypes.KEY,
                 GatheredNotes.GEO,
                 TextTimes.KEY,
+                Constraints.NOTE,
+                WrittenScales.KEY,
                 DeclaredColumns.KEY)
             .contains(key)
         || key.startsWith(SparkCalendar.PREFIX);
@@ -57,6 +59,10 @@ public record ParquetMetadata(String writer, Map<String, String> notes) {
     return writer.startsWith("troupe ")
         ? parse(DeclaredColumns.KEY, note -> DeclaredColumns.of(note, stored)).orElse(stored)
         : stored;
+  }
+
+  public WrittenScales scales() throws IOException {
+    return parse(WrittenScales.KEY, WrittenScales::parse).orElse(WrittenScales.NONE);
   }
 
   /** Takes the names of the stored columns. */

@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.table.BadValue;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * An index of pandas whose values have equal steps, and so are stored in no column.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param name of the column that pandas would have stored
  * @param named whether the user has named it
  */
-@InternalApi
 public record RangeIndex(String name, boolean named, long start, long step, long length) {
   private static final String UNNAMED = "__index_level_0__";
 

@@ -11,14 +11,12 @@ import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Map;
 import java.util.TimeZone;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Rebases the dates and instants of Spark 2, and of later versions in their legacy mode. They count
  * as {@code java.util} does: by the Julian calendar before 1582-10-15, and with today's offsets of
  * the zones before 1900. A value keeps what the writer's calendar and clock showed.
  */
-@InternalApi
 public final class SparkCalendar {
   static final String PREFIX = "org.apache.spark.";
   static final String VERSION = PREFIX + "version";

@@ -6,10 +6,8 @@ import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The types of Spark SQL that Parquet and Avro lack. */
-@InternalApi
 public final class SparkTypes {
   /** A property of a type in Avro's schema. */
   public static final String AVRO_PROPERTY = "spark.sql.catalyst.type";

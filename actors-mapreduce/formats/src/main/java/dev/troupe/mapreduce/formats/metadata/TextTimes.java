@@ -10,13 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Troupe's own note, which tells the strings that are times of day, as in {@code {"opens": true,
  * "breaks": {"element": true}}}. Spark refuses a whole file that has Parquet's type for them.
  */
-@InternalApi
 public final class TextTimes {
   public static final String KEY = "troupe.times";
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats.parquet;
 
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.formats.StoredType;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
@@ -22,19 +23,16 @@ import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Statistics;
 import org.apache.parquet.format.Type;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Sums up the row groups of a file that a job has written.
  *
  * @param columns those that are not nested, by name
- * @param constraints those that its schema promises
+ * @param constraints those that its footer promises
  */
-@InternalApi
 public record FileStatistics(long rows, Map<String, OfColumn> columns, Constraints constraints) {
 
   /** The least and the greatest plain value are both null if they are unknown. */
-  @InternalApi
   public record OfColumn(long missing, Object least, Object greatest) {}
 
   /** Needs only the file's footer. */
@@ -46,7 +44,10 @@ public record FileStatistics(long rows, Map<String, OfColumn> columns, Constrain
         columns.put(node.name(), ofColumn(node, footer.groups()));
       }
     }
-    Constraints constraints = new Constraints(new HashMap<>(), new HashSet<>());
+    Constraints constraints = new Constraints(new HashMap<>(), new HashSet<>(), new HashMap<>());
+    JsonValue.parse(footer.metadata().notes().getOrDefault(Constraints.NOTE, "{}"))
+        .asMap()
+        .forEach((path, most) -> constraints.lengths().put(path, (int) most.asLong()));
     footer.schema().children().forEach(node -> addConstraints(node.name(), node, constraints));
     return new FileStatistics(footer.rows(), columns, constraints);
   }

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.formats.metadata.KeptNotes;
 import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
@@ -29,12 +30,10 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Parquet. A split needs the footer, and the wanted columns of the row groups whose middle it has.
  */
-@InternalApi
 public final class ParquetFormat implements BinaryFormat {
   /** Most footers are shorter, so one request finds them. */
   private static final int TAIL = 64 << 10;
@@ -141,14 +140,16 @@ public final class ParquetFormat implements BinaryFormat {
     if (delta) {
       writer.boundAllTypes();
     }
+    RowWriter rows =
+        WrittenScales.noting(columns, writer, note -> writer.note(WrittenScales.KEY, note));
     KeptNotes kept = KeptNotes.of(parameters).orElse(null);
     if (kept == null) {
-      return writer;
+      return rows;
     }
     kept.notes(writer.storedColumns(), TableParameters.writesNanos(parameters))
         .forEach(writer::note);
     writer.categoriesIn(kept::hasCategory);
-    return kept.checking(columns, writer);
+    return kept.checking(columns, rows);
   }
 
   /** A writer as a job has it by default. */

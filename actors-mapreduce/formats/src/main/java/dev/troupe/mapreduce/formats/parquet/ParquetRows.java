@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.formats.metadata.RangeIndex;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.batch.ColumnVector;
 import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.decimal.WrittenScales;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
@@ -36,6 +37,7 @@ final class ParquetRows implements Rows, RowBatch {
   private final PageBuffer packedPages = new PageBuffer(HEAP / 4);
   private final List<Column> columns;
   private final List<Column> declared;
+  private final WrittenScales scales;
 
   /** The wanted columns that are read by batches, and those that are assembled for each row. */
   private final int[] flat;
@@ -82,6 +84,7 @@ final class ParquetRows implements Rows, RowBatch {
     columns = fields.stream().map(ColumnValues::column).toList();
     // The note has the names of the day on which the file was written.
     declared = mapping.isNone() ? footer.metadata().declared(columns) : columns;
+    scales = footer.metadata().scales();
     sources = fields.stream().map(ColumnValues::values).toArray(Supplier<?>[]::new);
     int[] wanted =
         IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
@@ -187,6 +190,11 @@ final class ParquetRows implements Rows, RowBatch {
   @Override
   public List<Column> declared() {
     return declared;
+  }
+
+  @Override
+  public WrittenScales scales() {
+    return scales;
   }
 
   @Override

@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.formats.metadata.Meaning;
 import dev.troupe.mapreduce.formats.metadata.TextTimes;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
+import dev.troupe.mapreduce.task.table.Constraints;
+import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.parquet.bytes.BytesUtils;
@@ -79,6 +82,10 @@ final class ParquetWriter implements RowWriter {
     if (textTimes && mapping.isNone()) {
       TextTimes.note(columns).ifPresent(text -> note(TextTimes.KEY, text));
     }
+    Map<String, Integer> lengths = Constraints.lengthsIn(columns);
+    if (!lengths.isEmpty()) {
+      note(Constraints.NOTE, PlainText.json(lengths));
+    }
     schema = SchemaNode.root(footer.schema);
     MappedSchema.store(schema, mapping);
     footer.setColumn_orders(
@@ -132,7 +139,7 @@ final class ParquetWriter implements RowWriter {
 
   /**
    * Ends the pages that are nine tenths full, and looks again halfway to where the next one would
-   * be full. Released jobs cut their pages by this rule, so it decides their bytes.
+   * be full. This rule decides a file's bytes, on which all attempts must agree.
    */
   private void endFullPages() throws IOException {
     long wait = MOST_ROWS_BETWEEN_PAGE_CHECKS;

@@ -149,6 +149,13 @@ final class Shredder {
 
   private byte[] bytes(Object value) {
     if (value instanceof String text) {
+      int most = column.precision();
+      if (most > 0
+          && text.length() > most
+          && column.kind() == Column.Kind.STRING
+          && text.codePointCount(0, text.length()) > most) {
+        throw BadValue.of(text, "is longer than the table's " + most + " characters");
+      }
       return utf8(text);
     } else if (column.kind() != Column.Kind.BYTES && physical == Type.BYTE_ARRAY) {
       return PlainText.of(value).getBytes(UTF_8);

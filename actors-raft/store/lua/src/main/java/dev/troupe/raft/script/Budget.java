@@ -3,7 +3,6 @@ package dev.troupe.raft.script;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The work that scripts may still do. It is counted, not timed, so all replicas stop a script at
@@ -15,7 +14,7 @@ public final class Budget {
   private static final long WIDE_STEPS = 5_000_000;
   private static final long WIDE_BYTES = 64 << 20;
 
-  // From revision 6 on, data earns a script more steps. So a mere loop ends early.
+  // In a collecting budget, data earns a script more steps. So a mere loop ends early.
   private static final long FIRST_STEPS = 100_000_000;
   private static final long MOST_STEPS = 600_000_000;
   private static final int STEPS_PER_CALL = 2_000;
@@ -68,14 +67,12 @@ public final class Budget {
     this.mostBytes = mostBytes;
   }
 
-  /** The budget from revision 5 on, with which a queue's script can clean thousands of jobs. */
-  @InternalApi
+  /** A budget with which a queue's script can clean thousands of jobs. */
   public static Budget wide() {
     return new Budget(WIDE_STEPS, WIDE_BYTES);
   }
 
-  /** The budget from revision 6 on, in which each script may hold so many bytes at a time. */
-  @InternalApi
+  /** A budget in which each script may hold so many bytes at a time. */
   public static Budget collecting(long mostBytes) {
     Budget budget = new Budget(FIRST_STEPS, mostBytes);
     budget.collects = true;
@@ -88,13 +85,11 @@ public final class Budget {
   }
 
   /** The judge gets the size of each reply before that is made. No limit strikes after its yes. */
-  @InternalApi
   public void admitRepliesBy(LongPredicate judge) {
     admitsReply = judge;
   }
 
   /** The memory that the running script did not hold when that was last measured. */
-  @InternalApi
   public long freeBytes() {
     return mostBytes - liveBytes;
   }
@@ -119,7 +114,7 @@ public final class Budget {
     else if (compiled.size() > MOST_COMPILED) compiled.clear();
   }
 
-  boolean isOfRevision6() {
+  boolean collects() {
     return collects;
   }
 
@@ -148,7 +143,6 @@ public final class Budget {
   }
 
   /** How many scripts a limit has ended. */
-  @InternalApi
   public int exceeded() {
     return exceeded;
   }

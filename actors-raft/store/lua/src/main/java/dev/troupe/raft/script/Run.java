@@ -38,7 +38,7 @@ final class Run {
     this.budget = budget;
     operators = new Operators(this);
     // Deep JSON then meets the limit of nesting, which no script can take for a syntax error.
-    if (budget.isOfRevision6()) json.decodeDepth.value = JSON_DEPTH_OF_REDIS;
+    if (budget.collects()) json.decodeDepth.value = JSON_DEPTH_OF_REDIS;
     redis = new RedisLibrary(commands);
     random = new Random(MathLibrary.scramble(seed));
   }

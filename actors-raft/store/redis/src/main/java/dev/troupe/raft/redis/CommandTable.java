@@ -12,6 +12,7 @@ import dev.troupe.raft.kv.KvParts;
 import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.command.Blocking;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.Missing;
 import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
@@ -24,8 +25,6 @@ final class CommandTable {
 
   private static final List<CommandSpec> ALL = new ArrayList<>();
   private static final int SIZE = 1024; // a power of two, several times the number of commands
-  private static final int SAME_SLOT_REVISION = 3;
-  private static final int STRICT_REVISION = 4;
   private static final CommandSpec[] BY_HASH = new CommandSpec[SIZE];
 
   static {
@@ -141,8 +140,7 @@ final class CommandTable {
     Transaction transaction = connection.transaction();
     ClientState client = connection.client();
     client.nextCommand();
-    command.scope(
-        connection.front().revision(), client.selection.database(transaction), client.isResp2());
+    command.scope(client.selection.database(transaction), client.isResp2());
     CommandSpec spec;
     try {
       spec = admitted(connection, command);
@@ -238,23 +236,15 @@ final class CommandTable {
     }
     byte[] payload = KeyPositions.scope(command.database(), body.encode(command, front.limits));
     KvOp op = KvCommand.op(payload);
-    front.requireRevision(op, spec.name());
     if (op == KvOp.EVAL && !connection.client().login.mayWrite()) {
       KvCommand.addFlag(payload, KvCommand.READ_ONLY);
     } else if (!op.isQuery() && op != KvOp.SCRIPT_LOAD) { // EVAL_RO fills that cache too
       connection.requireWriter(spec.name());
     }
-    if (op == KvOp.EVAL && front.revision() >= SAME_SLOT_REVISION) {
-      KvCommand.addFlag(payload, KvCommand.SAME_SLOT);
-    }
-    if (op == KvOp.EVAL && front.revision() >= STRICT_REVISION) {
-      KvCommand.addFlag(payload, KvCommand.STRICT);
-    }
-    if (op == KvOp.EVAL && command.hasTypes()) {
-      KvCommand.addFlag(payload, KvCommand.TYPES);
-    }
-    if (op == KvOp.EVAL && command.hasRevision6()) {
-      payload = KvCommand.ofRevision6(payload, front.memoryOfEntry());
+    if (op == KvOp.EVAL) {
+      Revision.REACHES_SLOTS.mark(payload);
+      Revision.STRICT_ERRORS.mark(payload);
+      payload = KvCommand.asAttempt(Revision.COLLECTIONS.mark(payload), front.memoryOfEntry());
     }
     if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {
       payload = Subscriptions.withReceivers(front, payload);
@@ -265,7 +255,7 @@ final class CommandTable {
     if (op == KvOp.EVAL && front.isFull()) {
       KvCommand.addFlag(payload, KvCommand.STORE_FULL);
     }
-    return OwnSlots.request(connection, op, front.revised(payload), command);
+    return OwnSlots.request(connection, op, Revision.HIDES_DUE_KEYS.mark(payload), command);
   }
 
   /** The command that argument 0 names, with as many arguments as it takes. */

@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.events.KeyEvents;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,9 +35,8 @@ final class ConfigCommands {
       get(connection, c);
     } else if (c.is(1, "set") && c.count() == 4 && c.is(2, KEY_EVENTS)) {
       connection.requireWriter("config|set");
-      front.requireRevision(KvOp.SET_KEY_EVENTS, "config|set");
       byte[] command = KvCommand.encode(KvOp.SET_KEY_EVENTS, 0, KeyEvents.parse(c.text(3)), 0);
-      connection.request(Request.of(KvOp.SET_KEY_EVENTS, front.revised(command)));
+      connection.request(Request.of(KvOp.SET_KEY_EVENTS, Revision.HIDES_DUE_KEYS.mark(command)));
     } else {
       throw new CommandException(
           "ERR only CONFIG GET is there, and CONFIG SET of "
@@ -52,7 +52,7 @@ final class ConfigCommands {
     boolean wantsEvents = false;
     for (int i = 2; i < c.count(); i++) {
       Predicate<String> pattern = ServerCommands.pattern(c, i);
-      wantsEvents |= front.hasTypes() && pattern.test(KEY_EVENTS);
+      wantsEvents |= pattern.test(KEY_EVENTS);
       for (String name : left.keySet().stream().filter(pattern).toList()) {
         Collections.addAll(found, Resp.bulk(name), Resp.bulk(left.remove(name).toString()));
       }
@@ -61,7 +61,7 @@ final class ConfigCommands {
       connection.request(
           Request.of(
               KvOp.KEY_EVENTS,
-              front.revised(KvCommand.encode(KvOp.KEY_EVENTS)),
+              Revision.HIDES_DUE_KEYS.mark(KvCommand.encode(KvOp.KEY_EVENTS)),
               new WithKeyEvents(found)));
     } else {
       connection.reply(Resp.map(found));
@@ -89,7 +89,7 @@ final class ConfigCommands {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("save", "");
     all.put("appendonly", "yes");
-    all.put("databases", front.hasTypes() ? Databases.COUNT : 1);
+    all.put("databases", Databases.COUNT);
     all.put("appendfsync", "always");
     all.put("maxmemory", front.maxBytes());
     all.put("maxmemory-policy", "noeviction");

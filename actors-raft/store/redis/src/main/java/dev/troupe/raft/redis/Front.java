@@ -9,8 +9,6 @@ import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.CommandException;
-import dev.troupe.raft.kv.KvCommand;
-import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.feed.Census;
@@ -33,7 +31,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What all connections of one server share. */
@@ -72,7 +69,6 @@ final class Front {
   private final Map<EventExecutor, LoopWaker> wakers = new ConcurrentHashMap<>();
   private final Supplier<Optional<RaftStatus>> status;
   private final BooleanSupplier removed;
-  private final IntSupplier revision;
   private volatile Hub hub; // from the first connection on
   private volatile SubscriberReports reports;
 
@@ -82,9 +78,7 @@ final class Front {
       KvSettings limits,
       KvUsage usage,
       Supplier<Optional<RaftStatus>> status,
-      BooleanSupplier removed,
-      IntSupplier revision) {
-    this.revision = revision;
+      BooleanSupplier removed) {
     this.group = group;
     this.settings = settings;
     this.limits = limits;
@@ -105,14 +99,8 @@ final class Front {
   synchronized Hub hub(Loop loop) {
     if (hub == null) {
       GroupClient store = new UnlessRemoved(group, removed);
-      hub = new Hub(store, loop, this::hasTypes);
-      reports =
-          new SubscriberReports(
-              store,
-              loop,
-              hub.topics(),
-              new SecureRandom().nextLong(),
-              () -> revision() >= KvOp.SUBSCRIBERS.revision());
+      hub = new Hub(store, loop);
+      reports = new SubscriberReports(store, loop, hub.topics(), new SecureRandom().nextLong());
     }
     return hub;
   }
@@ -132,11 +120,6 @@ final class Front {
 
   Map<String, Long> countSubscribers(List<String> question) {
     return hub == null ? Map.of() : topics().count(question);
-  }
-
-  /** True once all members have collections, databases and messages. */
-  boolean hasTypes() {
-    return revision() >= KvOp.COLLECTION_WRITE.revision();
   }
 
   /** Wakes connections of an event loop. */
@@ -163,33 +146,6 @@ final class Front {
   /** The memory that one script or transaction may take at each member. */
   long memoryOfEntry() {
     return status().isPresent() ? Math.min(maxBytes(), SHARE_OF_HEAP) : maxBytes();
-  }
-
-  boolean hasRevision6() {
-    return revision() >= 6;
-  }
-
-  /** The revision of commands that all members are known to apply. */
-  int revision() {
-    return revision.getAsInt();
-  }
-
-  /** Throws if some member may not know the operation. */
-  void requireRevision(KvOp op, String command) throws CommandException {
-    if (op.revision() > revision()) {
-      throw CommandException.refusal(
-          (op.revision() < KvOp.COLLECTION_WRITE.revision() ? "ERR '" : "UNSUPPORTED '")
-              + command
-              + "' is served once all members of the group are known to run a version that has it; not executed");
-    }
-  }
-
-  /** Marks a command as {@link KvCommand#REVISED} if all members know what that means. */
-  byte[] revised(byte[] command) {
-    if (revision() > 1) {
-      KvCommand.addFlag(command, KvCommand.REVISED);
-    }
-    return command;
   }
 
   Optional<SlotMap> slotMap() {

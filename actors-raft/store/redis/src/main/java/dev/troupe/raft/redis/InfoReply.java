@@ -6,7 +6,6 @@ import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 
 /** Renders the reply of INFO; its keyspace section needs the group's counts. */
 final class InfoReply implements Request.Rendering {
@@ -16,14 +15,11 @@ final class InfoReply implements Request.Rendering {
 
   private final Front front;
   private final int port;
-  private final IntPredicate slots;
   private final Set<String> wanted = new TreeSet<>();
 
-  /** {@code slots} are those that the keyspace section is about. */
-  InfoReply(Front front, int port, IntPredicate slots, RespCommand c) {
+  InfoReply(Front front, int port, RespCommand c) {
     this.front = front;
     this.port = port;
-    this.slots = slots;
     if (c.count() == 1) {
       want("default");
     }
@@ -56,15 +52,9 @@ final class InfoReply implements Request.Rendering {
             before + (before.isEmpty() ? "" : "\r\n") + "# Keyspace\r\n" + databases(counts));
   }
 
-  /**
-   * Before revision 5 the group answers DBSIZE, and this node's member knows how many keys expire.
-   */
-  private String databases(byte[] counts) {
+  private static String databases(byte[] counts) {
     ReplyWalk walk = new ReplyWalk(counts);
     long first = walk.step();
-    if (counts[0] == ':') {
-      return database(0, first, front.usage.expiring(slots));
-    }
     StringBuilder lines = new StringBuilder();
     for (int number = 0; number < first / 2; number++) {
       lines.append(database(number, walk.step(), walk.step()));

@@ -1,6 +1,7 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -147,7 +148,7 @@ final class InfoSections {
 
   private void troupe() {
     line("group", front.group.group());
-    line("command_revision", front.revision());
+    line("command_revision", KvCommand.REVISION);
     front
         .status()
         .ifPresent(

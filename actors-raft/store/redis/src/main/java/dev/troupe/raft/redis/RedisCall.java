@@ -61,7 +61,7 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
 
   @Override
   public boolean mayBeLarge() {
-    return request.mayBeLarge;
+    return true;
   }
 
   @Override

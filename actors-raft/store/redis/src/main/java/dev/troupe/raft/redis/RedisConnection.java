@@ -167,7 +167,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       request.silence();
     }
     request.countIn(executing, client.lastCommand.equals("exec") ? this::notedOfExec : this::noted);
-    request.mayBeLarge = front.hasRevision6();
     pipeline.add(request);
   }
 

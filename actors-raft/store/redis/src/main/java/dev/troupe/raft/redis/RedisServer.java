@@ -60,35 +60,27 @@ public final class RedisServer {
      * @param port 0 for any that is free
      * @return the port; fails with what the operating system says if it cannot be bound
      */
-    default CompletionStage<Integer> openSlotsPort(int port) {
-      return CompletableFuture.failedFuture(new UnsupportedOperationException("no second port"));
-    }
+    CompletionStage<Integer> openSlotsPort(int port);
 
     /** Like {@link #openSlotsPort}, for clients of Redis Sentinel. */
     @InternalApi
-    default CompletionStage<Integer> openSentinelPort(int port, String masterName, Peers peers) {
-      return CompletableFuture.failedFuture(new UnsupportedOperationException("no Sentinel port"));
-    }
+    CompletionStage<Integer> openSentinelPort(int port, String masterName, Peers peers);
 
     /** The Sentinel port; 0 if there is none. */
     @InternalApi
-    default int sentinelPort() {
-      return 0;
-    }
+    int sentinelPort();
 
     /** See {@link Sentinel#expectClients}. */
     @InternalApi
-    default void expectClientsOfSentinel() {}
+    void expectClientsOfSentinel();
 
     /** Lets PUBSUB count the subscribers at other nodes, too. */
     @InternalApi
-    default void countWith(Census others) {}
+    void countWith(Census others);
 
     /** This node's answer to a question of the {@link Census}. */
     @InternalApi
-    default Map<String, Long> countSubscribers(List<String> question) {
-      return Map.of();
-    }
+    Map<String, Long> countSubscribers(List<String> question);
 
     /** How many clients are connected. */
     int connections();
@@ -105,8 +97,7 @@ public final class RedisServer {
   private RedisServer() {}
 
   /**
-   * Starts to listen. Other members may run an older version, so only commands of the first {@link
-   * KvCommand#REVISION} are served.
+   * Starts to listen.
    *
    * @param system where the group's member of this node runs
    * @param group where commands go
@@ -141,14 +132,17 @@ public final class RedisServer {
       Supplier<Optional<RaftStatus>> status,
       BooleanSupplier removed,
       Consumer<ChannelPipeline> between) {
-    return bind(system, group, settings, limits, usage, status, removed, between, () -> 1);
+    Front front = new Front(group, settings, limits, usage, status, removed);
+    Supplier<Loops> loops =
+        () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
+    return bind(front, system.settings().config(), Users.get(system), loops, between);
   }
 
   /**
-   * The same with scripts and the other commands of later revisions.
+   * The same, for callers that name a revision.
    *
-   * @param revision the {@link KvCommand#REVISION} that all members of the group are known to have;
-   *     must be quick and must not block
+   * @param revision is not asked, as all members that can share a group have {@link
+   *     KvCommand#REVISION}
    */
   public static CompletionStage<Bound> bind(
       ActorSystem<?> system,
@@ -160,10 +154,7 @@ public final class RedisServer {
       BooleanSupplier removed,
       Consumer<ChannelPipeline> between,
       IntSupplier revision) {
-    Front front = new Front(group, settings, limits, usage, status, removed, revision);
-    Supplier<Loops> loops =
-        () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
-    return bind(front, system.settings().config(), Users.get(system), loops, between);
+    return bind(system, group, settings, limits, usage, status, removed, between);
   }
 
   static Loops ownLoops(RedisSettings settings) {

@@ -43,9 +43,6 @@ final class Request implements Pipeline.Item {
   private Stats.OfCommand stats;
   private UnaryOperator<byte[]> refusals = UnaryOperator.identity();
 
-  /** See {@link Call#mayBeLarge}; to be said before it is submitted. */
-  boolean mayBeLarge;
-
   private Request(
       byte[] payload,
       boolean query,

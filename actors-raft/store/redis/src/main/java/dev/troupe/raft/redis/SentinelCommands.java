@@ -63,7 +63,7 @@ final class SentinelCommands {
 
   static void info(RedisConnection connection, RespCommand c) {
     Front front = connection.front();
-    InfoReply info = new InfoReply(front, front.sentinelPort, slot -> false, c);
+    InfoReply info = new InfoReply(front, front.sentinelPort, c);
     answer(connection, view -> info.ofSentinel(view.info()));
   }
 

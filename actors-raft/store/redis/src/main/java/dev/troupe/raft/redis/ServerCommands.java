@@ -7,6 +7,7 @@ import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.redis.resp.RespCommand;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,15 +48,15 @@ final class ServerCommands {
     }
     Front front = connection.front();
     Optional<IntPredicate> slots = slotsOfKeyspace(connection);
-    InfoReply info =
-        new InfoReply(front, front.portOf(connection.client()), slots.orElse(slot -> false), c);
+    InfoReply info = new InfoReply(front, front.portOf(connection.client()), c);
     if (!info.wants("keyspace") || slots.isEmpty() || front.isLongWithoutLeader()) {
       connection.reply(info.without());
       return;
     }
-    KvOp op = front.hasTypes() ? KvOp.DATABASES : KvOp.DBSIZE;
+    KvOp op = KvOp.DATABASES;
     connection.request(
-        Request.of(op, front.revised(KvCommand.encode(op)), info).within(slots.get()));
+        Request.of(op, Revision.HIDES_DUE_KEYS.mark(KvCommand.encode(op)), info)
+            .within(slots.get()));
   }
 
   /** Those that KEYS would cover. */

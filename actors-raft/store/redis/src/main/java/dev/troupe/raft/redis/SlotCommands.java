@@ -5,6 +5,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Slots;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.redis.resp.RespCommand;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -38,10 +39,9 @@ final class SlotCommands {
       return;
     }
     Front front = connection.front();
-    front.requireRevision(op, name);
     byte[] room = ByteBuffer.allocate(Integer.BYTES).putInt(front.limits.maxReplyBytes()).array();
     byte[] payload =
         counts ? KvCommand.encode(op, 0, slot, 0) : KvCommand.encode(op, 0, slot, most, room);
-    connection.request(Request.of(op, front.revised(payload)));
+    connection.request(Request.of(op, Revision.HIDES_DUE_KEYS.mark(payload)));
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.raft.script.ScriptEngine;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A store of several groups as clients of Redis Cluster see it: each slot is at one node.
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param ranges all slots, in their order; none while this node does not know where they are
  * @param leaderless the number of slots whose group has no leader that this node knows
  */
+@InternalApi
 public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> ranges, int leaderless) {
 
   /** A {@link GroupClient} that is this, too, makes its Redis port part of a cluster. */

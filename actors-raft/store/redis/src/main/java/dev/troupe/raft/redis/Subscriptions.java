@@ -96,8 +96,7 @@ final class Subscriptions {
       question.add("*");
     }
     Front front = connection.front();
-    Census census =
-        connection.client().isOfCluster() || !front.hasTypes() ? Front.NO_PEERS : front.census;
+    Census census = connection.client().isOfCluster() ? Front.NO_PEERS : front.census;
     connection
         .hubCommands()
         .await(

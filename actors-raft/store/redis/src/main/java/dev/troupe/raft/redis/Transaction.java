@@ -7,6 +7,7 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
 import dev.troupe.raft.kv.Limits;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.scripting.UnloadedScripts;
 import dev.troupe.raft.redis.resp.RespCommand;
 import java.nio.ByteBuffer;
@@ -199,11 +200,10 @@ final class Transaction {
       KvOp op = changes ? KvOp.EXEC : KvOp.EXEC_QUERIES;
       byte[] payload =
           KvCommand.encode(op, 0, front.limits.maxReplyBytes(), watched.size(), arguments);
-      if (front.hasRevision6()) {
-        payload = KvCommand.ofRevision6(payload, front.memoryOfEntry());
-      }
+      payload = KvCommand.asAttempt(payload, front.memoryOfEntry());
       int held = known.stream().mapToInt(reply -> reply == null ? 0 : reply.length).sum();
-      return Request.transaction(op, front.revised(payload), held, bulky, rendering(inResp2));
+      return Request.transaction(
+          op, Revision.HIDES_DUE_KEYS.mark(payload), held, bulky, rendering(inResp2));
     } finally {
       clear();
     }

@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.Refusals;
 import dev.troupe.raft.redis.CommandSpec.Immediate;
 import dev.troupe.raft.redis.CommandSpec.OnKeys;
@@ -67,7 +68,7 @@ final class TransactionCommands {
     byte[] payload = KvCommand.encode(KvOp.WATCH, keys.toArray(new byte[0][]));
     connection.request(
         Request.watch(
-            front.revised(payload),
+            Revision.HIDES_DUE_KEYS.mark(payload),
             front.versionsAreKept,
             reply -> {
               if (!transaction.watched(keys, reply)) {

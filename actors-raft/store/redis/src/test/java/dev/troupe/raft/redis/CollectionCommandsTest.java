@@ -107,22 +107,6 @@ class CollectionCommandsTest {
   }
 
   @Test
-  void nothingNewIsProposedBeforeAllMembersHaveIt() {
-    redis.revision = 4;
-    assertThat(
-            client
-                .commands(
-                    "HSET h f v",
-                    "BLPOP l 1",
-                    "PUBLISH c m",
-                    "CONFIG SET notify-keyspace-events Ex")
-                .replies(4))
-        .allMatch(reply -> reply.startsWith("-UNSUPPORTED") && reply.contains("once all members"));
-    assertThat(client.commands("EVAL return(redis.pcall('sadd','s','m')) 0", "SELECT 1").replies(2))
-        .allMatch(reply -> reply.startsWith("-"));
-  }
-
-  @Test
   void aFullStoreStillServesItsConsumerGroups() {
     try (Redis small = Redis.start("troupe.kv.max-bytes = 400");
         RawClient worker = small.connect()) {

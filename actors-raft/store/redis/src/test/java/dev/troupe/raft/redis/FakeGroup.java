@@ -5,9 +5,13 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvReader;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.kv.events.FeedPage;
+import dev.troupe.raft.kv.migration.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A group of one, in memory, on one thread: applies writes in the order of their submission, may
@@ -66,6 +71,7 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
   private boolean paused;
   private boolean recording;
   private long index;
+  private int lacking;
 
   @Override
   public String group() {
@@ -219,9 +225,35 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
     }
   }
 
+  /** Applies writes from here on as the entries of a release that lacked these changes. */
+  void without(Revision... changes) {
+    await(() -> Stream.of(changes).forEach(change -> lacking |= change.flag()));
+  }
+
+  private byte[] entry(byte[] command) {
+    KvReader read = new KvReader();
+    if (lacking == 0 || !read.read(command)) {
+      return command;
+    }
+    Stream<byte[]> arguments = read.arguments().stream();
+    int flags =
+        switch (read.op()) {
+          case EVAL -> command[1] & ~lacking;
+          case EXEC, COLLECTION_QUERY, COLLECTION_WRITE ->
+              command[1] & ~(lacking & Revision.ATTEMPTS.flag());
+          default -> command[1];
+        };
+    return KvCommand.encode(
+        read.op(),
+        flags,
+        read.number(),
+        read.second(),
+        (read.op() == KvOp.EXEC ? arguments.map(this::entry) : arguments).toArray(byte[][]::new));
+  }
+
   private Object write(Call call) {
     if (call.session() == Call.NO_SESSION) {
-      return machine.apply(++index, time.get(), call.payload());
+      return machine.apply(++index, time.get(), entry(call.payload()));
     }
     Session session =
         sessions.values().stream()

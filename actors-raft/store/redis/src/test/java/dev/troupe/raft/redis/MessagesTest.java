@@ -114,17 +114,6 @@ class MessagesTest {
   }
 
   @Test
-  void membersOfAnEarlierReleaseGetNoReports() {
-    redis.revision = 5;
-    listener.ask("SUBSCRIBE c");
-    assertThat(
-            publisher
-                .commands("PUBLISH c m", "EVAL return(redis.call('publish','c','m')) 0")
-                .replies(2))
-        .containsExactly(":1", ":0");
-  }
-
-  @Test
   void pubsubCountsTheOtherNodesOrSaysThatItCannot() {
     listener.ask("SUBSCRIBE c");
     redis.server.countWith(

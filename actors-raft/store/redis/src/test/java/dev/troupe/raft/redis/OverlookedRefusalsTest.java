@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.migration.Revision;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,10 +90,10 @@ class OverlookedRefusalsTest {
   }
 
   @Test
-  void besideAnOlderMemberAScriptRunsAsItDoesThere() {
-    try (Redis mixed = Redis.start();
-        RawClient client = mixed.connect()) {
-      mixed.revision = 3;
+  void aScriptWithoutStrictErrorsIsReplayedAsItRan() {
+    try (Redis earlier = Redis.start();
+        RawClient client = earlier.connect()) {
+      earlier.group.without(Revision.STRICT_ERRORS, Revision.COLLECTIONS, Revision.ATTEMPTS);
       assertThat(client.ask("EVAL " + FLUSH_ELSEWHERE + " 0")).isEqualTo("+OK");
     }
   }

@@ -6,7 +6,6 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
@@ -100,8 +99,7 @@ final class RealGroup implements AutoCloseable {
                   usages.get(member),
                   Optional::empty,
                   () -> false,
-                  connection -> {},
-                  () -> KvCommand.REVISION)
+                  connection -> {})
               .toCompletableFuture()
               .get(10, TimeUnit.SECONDS);
       servers.add(server);

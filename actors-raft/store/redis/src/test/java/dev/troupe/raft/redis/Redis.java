@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 final class Redis implements AutoCloseable {
 
   final FakeGroup group;
-  volatile int revision = KvCommand.REVISION;
   final RedisServer.Bound server;
 
   final Users users = new Users();
@@ -34,7 +32,10 @@ final class Redis implements AutoCloseable {
             9,
             11,
             5,
-            Configuration.of(Map.of("n1", "n1")));
+            Configuration.of(Map.of("n1", "n1")),
+            new RaftStatus.OnDisk(0, 0, 0),
+            new RaftStatus.Elections(0, 0),
+            Optional.empty());
     RedisSettings settings = RedisSettings.of(config);
     try {
       server =
@@ -45,8 +46,7 @@ final class Redis implements AutoCloseable {
                       KvSettings.of(config),
                       group.usage,
                       () -> Optional.of(status),
-                      () -> false,
-                      () -> revision),
+                      () -> false),
                   config,
                   users,
                   () -> RedisServer.ownLoops(settings),

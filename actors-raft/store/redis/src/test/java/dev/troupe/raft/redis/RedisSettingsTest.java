@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.users.Users;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import java.time.Duration;
@@ -107,8 +106,7 @@ class RedisSettingsTest {
                 KvSettings.of(Redis.config()),
                 new KvUsage(),
                 Optional::empty,
-                () -> false,
-                () -> KvCommand.REVISION),
+                () -> false),
             Redis.config(),
             new Users(),
             () -> RedisServer.ownLoops(settings),

@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +15,7 @@ class Revision5Test {
 
   @BeforeEach
   void useRevision5() {
-    redis.revision = 5;
+    redis.group.without(Revision.ATTEMPTS);
   }
 
   @AfterEach

@@ -2,9 +2,7 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.kv.KvCommand;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -60,8 +58,8 @@ class ScriptCommandsTest {
   }
 
   @Test
-  void shortCommandsCannotTakeAllMemoryOrTimeInRevision5() {
-    redis.revision = 5;
+  void shortCommandsCannotTakeAllMemoryOrTimeWithoutAttempts() {
+    redis.group.without(Revision.ATTEMPTS);
     assertThat(ask("EVAL", "for i=1,99 do redis.call('setrange',i,1000000,'x') end", "0"))
         .contains("may add at most");
     ask("SETRANGE", "1", "1000000", "x");
@@ -71,8 +69,8 @@ class ScriptCommandsTest {
   }
 
   @Test
-  void aTransactionCannotCompileWithoutLimitInRevision5() {
-    redis.revision = 5;
+  void aTransactionCannotCompileWithoutLimitWithoutAttempts() {
+    redis.group.without(Revision.ATTEMPTS);
     String costly = "return a" + " or a".repeat(2000);
     client.ask("MULTI");
     IntStream.range(0, 20).forEach(i -> ask("SCRIPT", "LOAD", costly + " ".repeat(i)));
@@ -90,22 +88,5 @@ class ScriptCommandsTest {
       assertThat(full.send(RawClient.encode("EVAL", UNLOCK, "1", "lock", "me")).reply())
           .isEqualTo(":1");
     }
-  }
-
-  @Test
-  void nothingNewIsProposedWhileAMemberMayBeOlder() {
-    redis.revision = 1;
-    List<byte[]> proposed = new CopyOnWriteArrayList<>();
-    redis.group.fail(
-        call -> {
-          proposed.add(call.payload());
-          return null;
-        });
-    assertThat(client.commands("EVAL return 0", "RENAME a b").replies(2))
-        .allMatch(reply -> reply.contains("once all members"));
-    assertThat(client.commands("MULTI", "COPY a b", "EXEC").replies(3).get(2))
-        .startsWith("-EXECABORT");
-    client.commands("SET a 1", "WATCH a", "MULTI", "INCR a", "EXEC").replies(5);
-    assertThat(proposed).hasSize(3).noneMatch(command -> (command[1] & KvCommand.REVISED) != 0);
   }
 }

@@ -3,8 +3,8 @@ package dev.troupe.raft.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.keyspace.OfSlots;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import java.util.ArrayList;
@@ -196,24 +196,19 @@ class SlotsPortTest {
     IntStream.range(0, 40).forEach(i -> plain.set("{b}" + i + "x".repeat(60_000), ""));
     assertThatThrownBy(() -> cluster.clusterGetKeysInSlot(3300, 99))
         .hasMessageContaining("max-reply-bytes");
-    redis.revision = 2;
-    assertThatThrownBy(() -> cluster.clusterCountKeysInSlot(3300))
-        .hasMessageContaining("once all members");
   }
 
   @Test
-  void aScriptGetsItsSlotsOnlyWhenAllMembersKnowThat() {
+  void aScriptGetsItsSlots() {
     start();
     List<Boolean> flagged = new ArrayList<>();
     redis.group.fail(
         call -> {
-          flagged.add((call.payload()[1] & KvCommand.SAME_SLOT) != 0);
+          flagged.add(Revision.REACHES_SLOTS.isIn(call.payload()[1]));
           return null;
         });
     plain.eval("return 1");
-    redis.revision = 2;
-    plain.eval("return 1");
     redis.group.fail(call -> null); // waits for the group's thread
-    assertThat(flagged).containsExactly(true, false);
+    assertThat(flagged).containsExactly(true);
   }
 }

@@ -109,14 +109,14 @@ class UsersTest {
 
   @Test
   void aConnectionBeyondItsUsersShareIsToldSoAndClosed() {
-    try (Redis redis = Redis.start("troupe.redis.max-connections = 3")) {
+    try (Redis redis = Redis.start("troupe.redis.max-connections = 4")) {
       redis.users.update(List.of(WRITER));
       try (RawClient first = redis.connect();
           RawClient second = redis.connect();
           RawClient third = redis.connect()) {
         assertThat(List.of(first.ask("AUTH a"), second.ask("AUTH a"))).containsOnly("+OK");
         assertThat(third.ask("HELLO 3 AUTH ann a"))
-            .startsWith("-ERR max number of clients reached: the share of ann is 2 of the 3");
+            .startsWith("-ERR max number of clients reached: the share of ann is 2 of the 4");
         assertThat(third.isClosed()).isTrue();
       }
     }

@@ -49,12 +49,13 @@ final class BitCommands {
   private BitCommands() {}
 
   static void declare(Declarations d) {
-    d.add("bitcount", -2, "readonly REVISION_6", "How many bits are set", BitCommands::count);
-    d.add("bitpos", -3, "readonly REVISION_6", "The first bit of a kind", BitCommands::position);
+    d.add("bitcount", -2, "readonly GROUPS_AND_BITS", "How many bits are set", BitCommands::count);
+    d.add(
+        "bitpos", -3, "readonly GROUPS_AND_BITS", "The first bit of a kind", BitCommands::position);
     d.add(
         "bitop",
         -4,
-        "write denyoom REVISION_6",
+        "write denyoom GROUPS_AND_BITS",
         KeySpec.FROM_SECOND,
         "Combines values bit by bit",
         BitCommands::combine);

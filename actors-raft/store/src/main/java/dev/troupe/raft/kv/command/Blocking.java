@@ -12,13 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A blocking command, for the node that waits. It tells from plain reads whether an attempt is
  * worth a log entry. For one thread.
  */
-@InternalApi
 public final class Blocking {
   /** A reply may be larger than a log entry. */
   private static final long PUSH_BYTES = 256 << 10;

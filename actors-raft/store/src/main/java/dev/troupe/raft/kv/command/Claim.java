@@ -38,7 +38,7 @@ final class Claim {
   }
 
   static void declare(Declarations d) {
-    String flags = "write fast BULKY REVISION_6";
+    String flags = "write fast BULKY GROUPS_AND_BITS";
     d.add("xclaim", -6, flags, "Takes over pending entries", Claim::byIds);
     d.add("xautoclaim", -6, flags, "Takes over idle entries", c -> new Claim(c).byScan());
   }

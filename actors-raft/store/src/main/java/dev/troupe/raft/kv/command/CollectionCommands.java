@@ -3,10 +3,8 @@ package dev.troupe.raft.kv.command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The table of this package's commands. */
-@InternalApi
 public final class CollectionCommands {
   private static final Map<String, Command> ALL = new LinkedHashMap<>();
 

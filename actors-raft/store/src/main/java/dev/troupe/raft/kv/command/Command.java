@@ -2,9 +2,9 @@ package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Words;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.List;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The declaration of one command.
@@ -13,7 +13,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param flags those of Redis' COMMAND INFO, of which {@code write} also demands the right to write
  * @param traits for the store alone
  */
-@InternalApi
 public record Command(
     String name,
     int arity,
@@ -33,8 +32,8 @@ public record Command(
     FIRST_KEY,
     /** It takes an element from its first key, and adds it to the second. */
     MOVES,
-    /** Earlier revisions lack it. */
-    REVISION_6
+    /** Scripts have it only with {@link Revision#GROUPS_AND_BITS}. */
+    GROUPS_AND_BITS
   }
 
   /** Makes the reply, in RESP3. If it throws, the command has no effect. */
@@ -60,9 +59,9 @@ public record Command(
     return flags.contains("write");
   }
 
-  /** False if it is of a later revision than these words. */
+  /** False if the log entry behind these words lacks it. */
   public boolean isServedTo(Words said) {
-    return said.hasRevision6() || !has(Trait.REVISION_6);
+    return said.has(Revision.GROUPS_AND_BITS) || !has(Trait.GROUPS_AND_BITS);
   }
 
   public boolean has(Trait trait) {

@@ -1,19 +1,18 @@
 package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Element;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Bounds the work of one log entry on collections, during which all other clients wait. It counts
  * and does not time, because all members must refuse the same commands.
  */
-@InternalApi
 public final class Effort {
   /** The unit is a look at one element, which takes up to about 30 ns. */
   private static final long MOST = 200_000_000;
 
-  private static final long MOST_BEFORE_REVISION_6 = 6_000_000;
+  private static final long MAX_UNMEASURED = 6_000_000;
 
   static final int LOOKUP = 15;
   static final int CHANGE = 30;
@@ -21,7 +20,7 @@ public final class Effort {
   /** To hash so many bytes of a name takes one unit. */
   private static final int BYTES_PER_UNIT = 16;
 
-  private long most = MOST_BEFORE_REVISION_6;
+  private long most = MAX_UNMEASURED;
   private long spent;
 
   /** The work of one step, such as {@link #LOOKUP}, that reads the name of a stored member. */
@@ -29,8 +28,9 @@ public final class Effort {
     return (long) step + member.name().length / BYTES_PER_UNIT;
   }
 
-  public void reset(boolean revision6) {
-    most = revision6 ? MOST : MOST_BEFORE_REVISION_6;
+  /** See {@link Revision#MEASURED_LIMITS}. */
+  public void reset(boolean measured) {
+    most = measured ? MOST : MAX_UNMEASURED;
     spent = 0;
   }
 

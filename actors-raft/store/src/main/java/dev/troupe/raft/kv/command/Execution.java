@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.HashValue;
 import dev.troupe.raft.kv.value.ListValue;
@@ -15,10 +16,8 @@ import dev.troupe.raft.kv.value.Unordered;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** One run of a command. It keeps the writes back until the reply is made. */
-@InternalApi
 public final class Execution extends WordList {
   private record Write(byte[] key, Object value, boolean keepsDeadline) {}
 
@@ -53,8 +52,8 @@ public final class Execution extends WordList {
   }
 
   @Override
-  public boolean hasRevision6() {
-    return invocation.revision6();
+  public boolean has(Revision change) {
+    return change.isIn(invocation.revisions());
   }
 
   /** See {@link Invocation#extra}. */

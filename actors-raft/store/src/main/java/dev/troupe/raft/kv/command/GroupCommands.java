@@ -50,7 +50,7 @@ final class GroupCommands {
     d.add(
         "xgroup",
         -2,
-        "write REVISION_6",
+        "write GROUPS_AND_BITS",
         KeySpec.SECOND,
         "Makes and removes consumer groups",
         new Subcommands()
@@ -62,7 +62,7 @@ final class GroupCommands {
     d.add(
         "troupe.xrestore",
         7,
-        "write denyoom troupe REVISION_6",
+        "write denyoom troupe GROUPS_AND_BITS",
         "Restores a consumer or a pending entry",
         GroupCommands::restore);
   }

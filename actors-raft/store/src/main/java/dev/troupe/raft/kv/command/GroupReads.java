@@ -24,15 +24,16 @@ final class GroupReads {
     d.add(
         "xreadgroup",
         -7,
-        "write blocking BULKY REVISION_6",
+        "write blocking BULKY GROUPS_AND_BITS",
         KeySpec.STREAMS,
         "Delivers entries to a consumer",
         GroupReads::read);
-    d.add("xack", -4, "write fast REVISION_6", "Acknowledges entries", GroupReads::acknowledge);
+    d.add(
+        "xack", -4, "write fast GROUPS_AND_BITS", "Acknowledges entries", GroupReads::acknowledge);
     d.add(
         "troupe.xunread",
         4,
-        "readonly fast troupe REVISION_6",
+        "readonly fast troupe GROUPS_AND_BITS",
         "How many entries a consumer could get",
         GroupReads::unread);
   }

@@ -9,10 +9,11 @@ import dev.troupe.raft.kv.KvReader;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Words;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A command with its words, as it stands in the log. The first word is the name in lower case.
@@ -22,11 +23,10 @@ import org.apache.pekko.annotation.InternalApi;
  * @param extra a seed; for PUBLISH the subscribers at the client's node; for BITFIELD the largest
  *     value; for a read of streams in parts the bytes to take from each; 1 for the first probe of a
  *     consumer
- * @param revision6 see {@link KvCommand#REVISION_6}
+ * @param revisions the flag of {@link Revision#MEASURED_LIMITS}, or 0
  */
-@InternalApi
 public record Invocation(
-    Command command, List<byte[]> words, boolean resp2, long room, long extra, boolean revision6) {
+    Command command, List<byte[]> words, boolean resp2, long room, long extra, int revisions) {
   private static final int RESP2 = 1;
 
   /** The flag of a command that a full store refuses. */
@@ -55,7 +55,7 @@ public record Invocation(
             ? c.random()
             : command.name().equals("bitfield") ? limits.maxValueBytes() : 0;
     return new Invocation(
-        command, words, c.isResp2(), limits.maxReplyBytes(), extra, c.hasRevision6());
+        command, words, c.isResp2(), limits.maxReplyBytes(), extra, revisions(c::has));
   }
 
   /** From an encoded command on collections; null if it is malformed. */
@@ -63,21 +63,28 @@ public record Invocation(
     List<byte[]> words = ask.arguments();
     Command command =
         words.isEmpty() ? null : CollectionCommands.named(new String(words.get(0), ISO_8859_1));
-    boolean revision6 = ask.has(KvCommand.REVISION_6);
     return command == null
             || command.writes() == ask.op().isQuery()
             || !Command.fits(command.arity(), words.size())
         ? null
         : new Invocation(
-            command, words, ask.has(RESP2), ask.wholeNumber(), ask.second(), revision6);
+            command, words, ask.has(RESP2), ask.wholeNumber(), ask.second(), revisions(ask::has));
+  }
+
+  private static int revisions(Predicate<Revision> has) {
+    return has.test(Revision.MEASURED_LIMITS) ? Revision.MEASURED_LIMITS.flag() : 0;
+  }
+
+  private boolean isMeasured() {
+    return Revision.MEASURED_LIMITS.isIn(revisions);
   }
 
   public byte[] encode() {
     int flags =
-        KvCommand.REVISED
+        Revision.HIDES_DUE_KEYS.flag()
             | (resp2 ? RESP2 : 0)
-            | (revision6 ? KvCommand.REVISION_6 : 0)
-            | (revision6 && isUnbounded() ? UNBOUNDED : 0)
+            | revisions
+            | (isMeasured() && isUnbounded() ? UNBOUNDED : 0)
             | (command.has(Command.Trait.BULKY) ? KvCommand.BULKY : 0)
             | (Command.grows(command.flags(), new WordList(words)) ? GROWS : 0);
     KvOp op = command.writes() ? KvOp.COLLECTION_WRITE : KvOp.COLLECTION_QUERY;
@@ -104,22 +111,22 @@ public record Invocation(
    * Lets a read of streams end before its reply would be refused, which it would be at each try.
    */
   public Invocation inParts() {
-    return revision6 ? withExtra(ReadOptions.share(this)) : this;
+    return isMeasured() ? withExtra(ReadOptions.share(this)) : this;
   }
 
   public Invocation withExtra(long other) {
-    return new Invocation(command, words, resp2, room, other, revision6);
+    return new Invocation(command, words, resp2, room, other, revisions);
   }
 
   Invocation withWords(List<byte[]> others) {
-    return new Invocation(command, others, resp2, room, extra, revision6);
+    return new Invocation(command, others, resp2, room, extra, revisions);
   }
 
   /** Another command for the same client. */
   Invocation sibling(String name, byte[]... arguments) {
     List<byte[]> all = new ArrayList<>(List.of(arguments));
     all.add(0, name.getBytes(ISO_8859_1));
-    return new Invocation(CollectionCommands.named(name), all, resp2, room, 0, revision6);
+    return new Invocation(CollectionCommands.named(name), all, resp2, room, 0, revisions);
   }
 
   /**

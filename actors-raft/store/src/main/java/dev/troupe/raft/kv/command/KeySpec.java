@@ -3,7 +3,6 @@ package dev.troupe.raft.kv.command;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Words;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The positions of a command's keys among its words.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param last negative ones count from the end
  * @param countAt of a number that says how many further keys follow it; 0 for none
  */
-@InternalApi
 public record KeySpec(int first, int last, int countAt) {
   static final KeySpec NONE = new KeySpec(0, 0, 0);
   static final KeySpec ONE = new KeySpec(1, 1, 0);

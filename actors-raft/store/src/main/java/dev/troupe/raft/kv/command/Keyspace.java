@@ -2,10 +2,8 @@ package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.value.Aggregate;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The store, as a command on collections sees it. */
-@InternalApi
 public interface Keyspace {
   /** The bytes of a string, an {@link Aggregate}, or null. */
   Object get(byte[] key);

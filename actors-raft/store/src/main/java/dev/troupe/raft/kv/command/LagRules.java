@@ -5,13 +5,11 @@ import static dev.troupe.raft.kv.value.GroupRecord.UNKNOWN;
 import dev.troupe.raft.kv.value.GroupRecord.Group;
 import dev.troupe.raft.kv.value.StreamId;
 import dev.troupe.raft.kv.value.StreamValue;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The counters {@code entries-read} and {@code lag} of a consumer group. They count all entries
  * that were ever added, so, as in Redis, a deletion ahead of the group makes them unknown.
  */
-@InternalApi
 public final class LagRules {
   private LagRules() {}
 

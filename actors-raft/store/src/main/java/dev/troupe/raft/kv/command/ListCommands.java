@@ -2,6 +2,7 @@ package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.ListValue;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class ListCommands {
     for (int i = 0; i < Math.min(all.size(), among) && found.size() < most; i++) {
       int at = fromEnd ? all.size() - 1 - i : i;
       byte[] name = all.get(at).name();
-      long look = c.hasRevision6() && i % COMPARISONS_PER_WORK != 0 ? 0 : 1;
+      long look = c.has(Revision.MEASURED_LIMITS) && i % COMPARISONS_PER_WORK != 0 ? 0 : 1;
       c.charge(look + (name.length == item.length ? name.length / BYTES_PER_WORK : 0));
       if (Arrays.equals(name, item)) {
         found.add(at);

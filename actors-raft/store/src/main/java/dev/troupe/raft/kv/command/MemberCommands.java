@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Glob;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.HashValue;
 import dev.troupe.raft.kv.value.Members;
@@ -76,7 +77,9 @@ final class MemberCommands {
       return shown(members);
     }
     // Repeats take memory that no collection's size bounds.
-    c.charge(Math.abs(count), count < 0 && c.hasRevision6() ? WORK_PER_REPEAT : Effort.LOOKUP);
+    c.charge(
+        Math.abs(count),
+        count < 0 && c.has(Revision.MEASURED_LIMITS) ? WORK_PER_REPEAT : Effort.LOOKUP);
     Random random = new Random(c.extra());
     Collection<Integer> indexes = count < 0 ? new ArrayList<>() : new LinkedHashSet<>();
     for (int left = (int) Math.abs(count); left > 0; left--) {
@@ -156,7 +159,7 @@ final class MemberCommands {
     if (pattern == null) {
       return page;
     }
-    if (!c.hasRevision6()) {
+    if (!c.has(Revision.MEASURED_LIMITS)) {
       c.charge(
           page.stream().mapToLong(e -> e.name().length).sum()
               * pattern.length
@@ -165,14 +168,14 @@ final class MemberCommands {
     Glob glob = new Glob(pattern);
     List<Element> found = new ArrayList<>();
     for (Element e : page) {
-      if (c.hasRevision6()) {
+      if (c.has(Revision.MEASURED_LIMITS)) {
         // One match cannot be stopped, so its worst case must be affordable.
         c.requireEffort((long) e.name().length * pattern.length / COMPARISONS_PER_WORK);
       }
       if (glob.matches(e.name())) {
         found.add(e);
       }
-      c.charge(c.hasRevision6() ? 1 + glob.steps() / COMPARISONS_PER_WORK : 0);
+      c.charge(c.has(Revision.MEASURED_LIMITS) ? 1 + glob.steps() / COMPARISONS_PER_WORK : 0);
     }
     return found;
   }

@@ -18,7 +18,7 @@ final class PendingQueries {
     d.add(
         "xpending",
         -3,
-        "readonly BULKY REVISION_6",
+        "readonly BULKY GROUPS_AND_BITS",
         "The pending entries of a group",
         c -> c.count() == 3 ? summary(c) : range(c));
   }

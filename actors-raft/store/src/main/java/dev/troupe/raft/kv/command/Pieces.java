@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A command over keys of several groups, as commands on one key each. So a long list stays in its
@@ -22,7 +21,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param trials are run on the keys as they are, and their effects are dropped
  * @param combine takes the trials' replies
  */
-@InternalApi
 public record Pieces(List<byte[]> trials, Function<List<byte[]>, Outcome> combine) {
   /** The command's reply, and the commands that have its effect. */
   public record Outcome(byte[] reply, List<byte[]> effects) {}

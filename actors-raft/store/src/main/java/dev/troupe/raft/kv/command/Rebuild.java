@@ -17,10 +17,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The commands that make a collection again from its fragments, as a restore sends them. */
-@InternalApi
 public final class Rebuild {
   private Rebuild() {}
 

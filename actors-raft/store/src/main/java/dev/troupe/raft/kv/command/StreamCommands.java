@@ -2,6 +2,7 @@ package dev.troupe.raft.kv.command;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.StreamId;
 import dev.troupe.raft.kv.value.StreamValue;
 import java.util.Collections;
@@ -100,11 +101,11 @@ final class StreamCommands {
     return Resp.integer(before.size() - after.size());
   }
 
-  /**
-   * Members that lack revision 6 keep no count, so it begins with the first command of that one.
-   */
+  /** Begins to count at the first command with {@link Revision#GROUPS_AND_BITS}. */
   private static StreamValue counted(Execution c, StreamValue stream, long added) {
-    return c.hasRevision6() || stream.countsEntries() ? stream.withEntriesAdded(added) : stream;
+    return c.has(Revision.GROUPS_AND_BITS) || stream.countsEntries()
+        ? stream.withEntriesAdded(added)
+        : stream;
   }
 
   private static byte[] setId(Execution c) throws CommandException {

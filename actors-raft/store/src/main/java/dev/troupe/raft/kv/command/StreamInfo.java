@@ -36,7 +36,7 @@ final class StreamInfo {
     d.add(
         "xinfo",
         -2,
-        "readonly BULKY REVISION_6",
+        "readonly BULKY GROUPS_AND_BITS",
         KeySpec.SECOND,
         "Describes a stream or its groups",
         new Subcommands()

@@ -19,10 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A dump: a type, the value in RDB encoding, the RDB version, and a CRC-64 of all that. */
-@InternalApi
 public final class DumpFormat {
   private static final int STRING = 0;
   private static final int LIST = 1;

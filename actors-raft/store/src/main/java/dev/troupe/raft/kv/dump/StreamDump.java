@@ -26,7 +26,7 @@ final class StreamDump {
   static void write(StreamValue stream, RdbOutput out) {
     boolean lostEntries =
         stream.entriesAdded() > stream.size() || !stream.lastDeleted().equals(StreamId.MIN);
-    // A script of revision 5 must get the bytes that it got from that release.
+    // A script that is replayed must get the same bytes for a stream that counts no entries.
     boolean plain = stream.groups().isEmpty() && !(lostEntries && stream.countsEntries());
     out.write(plain ? DumpFormat.STREAM : DumpFormat.STREAM_2);
     out.length((stream.size() + NODE_ENTRIES - 1) / NODE_ENTRIES);

@@ -6,13 +6,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The latest events of a group, for the nodes that have subscribers or blocked clients. Their count
  * and the setting of key events are replicated. The events themselves are in no snapshot.
  */
-@InternalApi
 public final class Feed {
   private record Kept(FeedEvent event, long timeMillis) {}
 

@@ -1,14 +1,11 @@
 package dev.troupe.raft.kv.events;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /**
  * A published message, or a hint that a key may have something for blocked clients.
  *
  * @param name the channel or the key
  * @param message null in a hint
  */
-@InternalApi
 public record FeedEvent(byte[] name, byte[] message) {
   private static final int OVERHEAD = 64;
 

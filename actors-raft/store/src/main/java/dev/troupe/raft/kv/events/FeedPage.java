@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The reply to {@link KvOp#FEED}: consecutive events of one group. They are numbered by the log
@@ -21,7 +20,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param from the number of the first event; another than was asked for if those are gone
  * @param head the number that the group's next event will have
  */
-@InternalApi
 public record FeedPage(long timeMillis, long from, long head, List<FeedEvent> events) {
   /** In place of a position: the reader wants only what comes later. */
   public static final long NOW = -1;

@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The setting {@code notify-keyspace-events}, as bits, and the messages that it asks for. */
-@InternalApi
 public final class KeyEvents {
   /** In the order in which Redis prints them. Nothing is evicted, so {@code e} is always right. */
   private static final String LETTERS = "gxeKE";

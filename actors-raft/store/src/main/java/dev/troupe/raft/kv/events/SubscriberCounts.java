@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The subscribers of all nodes, as these report them through the log. They are replicated because a
  * script may act on the reply of PUBLISH, and each member runs it.
  */
-@InternalApi
 public final class SubscriberCounts {
   /** The subscribers of a node count for so long after its last report. */
   public static final long LEASE_MILLIS = 10_000;

@@ -6,10 +6,9 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
-import org.apache.pekko.annotation.InternalApi;
+import java.util.stream.IntStream;
 
 /** The queue of the keys that expire, and their counts. */
-@InternalApi
 public final class Deadlines {
   public record Deadline(long at, byte[] key) implements Comparable<Deadline> {
     @Override
@@ -19,10 +18,12 @@ public final class Deadlines {
     }
   }
 
-  private static final int BLOCKS = Slots.COUNT / ExpiringKeys.BLOCK;
+  /** As many slots as a shard has. */
+  private static final int BLOCK = 256;
+
+  private static final int BLOCKS = Slots.COUNT / BLOCK;
 
   private final TreeSet<Deadline> queue = new TreeSet<>();
-  private final ExpiringKeys bySlot = new ExpiringKeys();
 
   /** By blocks of the store's tables, which tells the databases apart. */
   private final long[] byTable = new long[Databases.COUNT * BLOCKS];
@@ -31,13 +32,12 @@ public final class Deadlines {
     return queue.size();
   }
 
-  ExpiringKeys bySlot() {
-    return bySlot;
-  }
-
   /** Of whole shards. */
   long count(int database, IntPredicate slots) {
-    return ExpiringKeys.sum(slots, block -> byTable[database * BLOCKS + block]);
+    return IntStream.range(0, BLOCKS)
+        .filter(block -> slots.test(block * BLOCK))
+        .mapToLong(block -> byTable[database * BLOCKS + block])
+        .sum();
   }
 
   /** Null if no key expires. */
@@ -71,13 +71,11 @@ public final class Deadlines {
   }
 
   private void add(int table, int more) {
-    bySlot.add(table % Slots.COUNT, more);
-    byTable[table / ExpiringKeys.BLOCK] += more;
+    byTable[table / BLOCK] += more;
   }
 
   void clear() {
     queue.clear();
-    bySlot.clear();
     Arrays.fill(byTable, 0);
   }
 
@@ -85,7 +83,7 @@ public final class Deadlines {
   void clear(int database) {
     queue.removeIf(due -> Databases.of(due.key()) == database);
     for (int block = database * BLOCKS; block < (database + 1) * BLOCKS; block++) {
-      add(block * ExpiringKeys.BLOCK, (int) -byTable[block]);
+      add(block * BLOCK, (int) -byTable[block]);
     }
   }
 }

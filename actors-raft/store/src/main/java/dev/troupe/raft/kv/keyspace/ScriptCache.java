@@ -8,13 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The sources of scripts by their SHA-1: replicated state. The least recently used go when it is
  * full. Its bounds are no settings, as all members must forget the same scripts.
  */
-@InternalApi
 public final class ScriptCache {
 
   public static final int MOST_SCRIPTS = 4096;

@@ -4,7 +4,6 @@ import dev.troupe.raft.kv.Key;
 import dev.troupe.raft.kv.value.Aggregate;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys of one slot: a hash table whose buckets are ranges of the hash, in ascending order, and
@@ -15,7 +14,6 @@ import org.apache.pekko.annotation.InternalApi;
  * an earlier epoch is what a capture holds. A table that takes over from an earlier one shares its
  * entries, and copies one when it changes it, together with those before it in its chain.
  */
-@InternalApi
 public final class SlotTable {
 
   /** One key and its value. */

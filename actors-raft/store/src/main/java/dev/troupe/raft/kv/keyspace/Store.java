@@ -17,14 +17,12 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The keys, in a table for each slot of each database, and their deadlines. A capture costs one
  * array of 16,384 references for each database up to the highest in use; after it a table's buckets
  * are copied before their first change, and so is each entry.
  */
-@InternalApi
 public final class Store {
   /** The deadline of a key that does not expire. */
   public static final long NEVER = Long.MAX_VALUE;
@@ -90,7 +88,7 @@ public final class Store {
     return size;
   }
 
-  /** True if it holds only what stores before revision 5 could. */
+  /** True if it holds only strings of database 0, and has had no messages. */
   public boolean isPlain() {
     return collections == 0 && sizes[0] == size && feed.head() == 0 && feed.keyEvents() == 0;
   }
@@ -107,10 +105,6 @@ public final class Store {
 
   public long expiring(int database, IntPredicate slots) {
     return deadlines.count(database, slots);
-  }
-
-  public ExpiringKeys expiringBySlot() {
-    return deadlines.bySlot();
   }
 
   /** When keys were changed. */

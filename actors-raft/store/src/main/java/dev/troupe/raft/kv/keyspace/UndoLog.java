@@ -7,13 +7,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Remembers the keys as they were before a script or transaction changed them. Values are
  * immutable, so that is cheap.
  */
-@InternalApi
 public final class UndoLog {
   private static final int STEP_BYTES = 128;
 

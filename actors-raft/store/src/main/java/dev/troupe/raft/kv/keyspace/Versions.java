@@ -6,7 +6,6 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.function.ToLongFunction;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * When keys were last changed, for WATCH and EXEC: the log index of the change. A key that is there
@@ -18,7 +17,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>Nothing is kept before the first WATCH in the log. From that entry on all members keep the
  * same, also those that began with a snapshot of a time when there were no versions.
  */
-@InternalApi
 public final class Versions {
 
   private static final int RANGE_BITS = 14;

@@ -1,9 +1,6 @@
 package dev.troupe.raft.kv.keyspace;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A command on strings has asked for the bytes of a collection, which it does before it writes. */
-@InternalApi
 public final class WrongTypeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,6 @@ import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Commands;
 import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KeyPositions;
-import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.KvReader;
 import dev.troupe.raft.kv.KvSettings;
@@ -18,6 +17,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Words;
 import dev.troupe.raft.kv.command.Command;
 import dev.troupe.raft.kv.keyspace.Store;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.Missing;
 import dev.troupe.raft.kv.syntax.Refusals;
 import java.util.List;
@@ -47,10 +47,8 @@ final class ScriptCalls {
   private final KvReader one = new KvReader();
 
   private boolean hasWritten;
-  private boolean strict;
   private boolean selectRefused;
-  private boolean types;
-  private boolean revision6;
+  private int revisions;
   private boolean metLimit;
   private int database;
   private ScriptReach reach; // null: any key
@@ -67,16 +65,15 @@ final class ScriptCalls {
     reach = keys;
   }
 
-  /** See {@link KvCommand#STRICT}. */
-  void beStrict() {
-    strict = true;
-  }
-
-  /** See {@link KvCommand#TYPES}. */
-  void serveTypes(int selected, boolean ofRevision6) {
-    revision6 = ofRevision6;
-    types = true;
-    database = selected;
+  /** Gives the script what its entry asks for. */
+  void follow(KvReader eval) {
+    if (eval.has(Revision.STRICT_ERRORS)) {
+      revisions |= Revision.STRICT_ERRORS.flag();
+    }
+    if (eval.has(Revision.COLLECTIONS)) {
+      revisions |= Revision.COLLECTIONS.flag() | (eval.isAttempt() ? Revision.ATTEMPTS.flag() : 0);
+      database = (int) eval.second() & Databases.FLAG_BITS;
+    }
   }
 
   /** True if a command was refused for its size or its work. */
@@ -86,7 +83,7 @@ final class ScriptCalls {
 
   /** The reply to one command, which has at least a name. */
   byte[] call(List<byte[]> words, boolean resp2) {
-    Words command = new Said(words, time, share.random, types, revision6, database, resp2);
+    Words command = new Said(words, time, share.random, revisions, database, resp2);
     byte[] reply = answer(command);
     if (share.attempt != null) {
       // A script that probes for a command may catch the error, and do without.
@@ -112,13 +109,14 @@ final class ScriptCalls {
     if ((c.is(0, "ping") || c.is(0, "echo")) && c.count() == 2) {
       return Resp.bulk(c.bytes(1));
     }
+    boolean strict = c.has(Revision.STRICT_ERRORS);
     selectRefused |= strict && c.is(0, "select");
     if (c.is(0, "select") && c.count() == 2) {
       database = Databases.number(c, 1);
       selectRefused = false;
       return Resp.OK;
     }
-    if (strict && !(revision6 && Missing.isProbedFor(c))) {
+    if (strict && !(c.has(Revision.ATTEMPTS) && Missing.isProbedFor(c))) {
       Missing.refuseCommand(c);
     }
     throw new CommandException(
@@ -130,7 +128,7 @@ final class ScriptCalls {
     share.charge(command.is(0, "restore") ? limits.maxValueBytes() : 0); // it may be compressed
     byte[] payload =
         KeyPositions.scope(database, form.parser().encode(command, share.limitsOfCall(limits)));
-    KvCommand.addFlag(payload, KvCommand.REVISED);
+    Revision.HIDES_DUE_KEYS.mark(payload);
     if (reach != null && !command.is(0, "publish")) {
       long unloaded = store.bytes();
       reach.admit(KvFootprint.of(payload));
@@ -187,12 +185,16 @@ final class ScriptCalls {
       List<byte[]> words,
       long nowMillis,
       Random chance,
-      boolean hasTypes,
-      boolean hasRevision6,
+      int revisions,
       int database,
       boolean isResp2)
       implements Words {
     private static final int EXCERPT = 128;
+
+    @Override
+    public boolean has(Revision change) {
+      return change.isIn(revisions);
+    }
 
     @Override
     public boolean isInScript() {

@@ -18,7 +18,7 @@ final class ScriptReach {
   private final Consumer<byte[]> load;
 
   /**
-   * @param sameSlot see {@link dev.troupe.raft.kv.KvCommand#SAME_SLOT}
+   * @param sameSlot see {@link dev.troupe.raft.kv.migration.Revision#REACHES_SLOTS}
    * @param load is told of an undeclared key before each use
    */
   ScriptReach(List<byte[]> keys, boolean sameSlot, Consumer<byte[]> load) {

@@ -9,8 +9,8 @@ import java.util.Random;
 
 /**
  * What the scripts of one entry may use together. A short command can cost the store much time or
- * memory, which the interpreter does not see. So both are bounded here, alike on all members. From
- * revision 6 on, the entry's {@link Attempt} does that.
+ * memory, which the interpreter does not see. So both are bounded here, alike on all members. If
+ * the entry is an {@link Attempt}, that does it.
  */
 final class ScriptShare {
 
@@ -24,7 +24,7 @@ final class ScriptShare {
 
   final Budget interpreter;
   final Random random;
-  final Attempt attempt; // null before revision 6
+  final Attempt attempt; // null if the entry is none
 
   private final Store store;
   private long bytesBefore;

@@ -15,6 +15,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Resp2;
 import dev.troupe.raft.kv.keyspace.Store;
 import dev.troupe.raft.kv.keyspace.UndoLog;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.Refusals;
 import dev.troupe.raft.kv.syntax.ScriptSyntax;
 import dev.troupe.raft.script.ScriptEngine;
@@ -22,10 +23,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Applies EVAL, SCRIPT LOAD and SCRIPT FLUSH. The scripts of one entry share their limits. */
-@InternalApi
 public final class Scripts {
 
   private static final int RESP3 = 3;
@@ -72,7 +71,7 @@ public final class Scripts {
 
   /**
    * @param room the largest reply, in bytes
-   * @param attempt null before revision 6
+   * @param attempt null without {@link Revision#ATTEMPTS}
    */
   public byte[] apply(Store store, KvReader ask, long time, long room, Attempt attempt) {
     if (ask.op() == KvOp.SCRIPT_FLUSH) {
@@ -80,7 +79,7 @@ public final class Scripts {
       return Resp.OK;
     }
     if (share == null) {
-      share = new ScriptShare(store, 31 * index + time, ask.has(KvCommand.TYPES), attempt);
+      share = new ScriptShare(store, 31 * index + time, ask.has(Revision.COLLECTIONS), attempt);
     }
     try {
       if (ask.op() == KvOp.EVAL) {
@@ -114,15 +113,11 @@ public final class Scripts {
     }
     ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
     int args = FIRST_SCRIPT_KEY + (int) ask.number();
-    if (ask.has(KvCommand.STRICT)) {
-      calls.beStrict();
-    }
+    calls.follow(ask);
     if (confined) {
       calls.confineTo(
-          new ScriptReach(copies(ask, FIRST_SCRIPT_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
-    }
-    if (ask.has(KvCommand.TYPES)) {
-      calls.serveTypes((int) ask.second() & Databases.FLAG_BITS, ask.has(KvCommand.REVISION_6));
+          new ScriptReach(
+              copies(ask, FIRST_SCRIPT_KEY, args), ask.has(Revision.REACHES_SLOTS), load));
     }
     List<byte[]> keys = copies(ask, FIRST_SCRIPT_KEY, args).stream().map(Databases::name).toList();
     Supplier<byte[]> run =
@@ -148,7 +143,7 @@ public final class Scripts {
       // own.
       return Refusals.lacksCode(reply) ? share.attempt.accept(reply) : reply;
     }
-    if (ask.has(KvCommand.TYPES)) {
+    if (ask.has(Revision.COLLECTIONS)) {
       return wholeOrNot(store, run, calls, most);
     }
     byte[] reply = run.get();

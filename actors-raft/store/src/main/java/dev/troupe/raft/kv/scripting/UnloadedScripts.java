@@ -10,14 +10,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The scripts that a connection has sent, and that a refusal may have kept from the store's cache.
  * ioredis sends a source once on a connection, and from then on only its digest. In a transaction
  * it does not mend NOSCRIPT, and Bull does not even see it, so all later bulks would be lost.
  */
-@InternalApi
 public final class UnloadedScripts {
   private static final int MOST_BYTES = 256 << 10;
   private static final int OVERHEAD = 256;

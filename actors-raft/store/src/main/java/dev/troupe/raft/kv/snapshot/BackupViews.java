@@ -12,13 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The states that this member holds fast for backups under way, to be read page by page. They are
  * no part of the replicated state: after a change of leader a backup begins again.
  */
-@InternalApi
 public final class BackupViews {
   /** Each keeps alive the values that were replaced since it began. */
   private static final int MOST = 2;

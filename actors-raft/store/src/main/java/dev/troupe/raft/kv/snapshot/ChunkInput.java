@@ -3,10 +3,8 @@ package dev.troupe.raft.kv.snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads what {@link ChunkOutput} wrote, and checks each chunk before it hands out a byte of it. */
-@InternalApi
 public final class ChunkInput extends InputStream {
 
   private static final int HEAD_BYTES = 2 * Integer.BYTES;

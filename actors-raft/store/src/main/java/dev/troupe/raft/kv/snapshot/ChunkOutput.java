@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Cuts a stream into chunks of at most 64 KiB: length (4 bytes), CRC-32C of the chunk's number and
  * its bytes (4 bytes), bytes. A chunk of length 0 is the end, so a file that was cut off is seen,
  * as is a chunk that is missing or doubled.
  */
-@InternalApi
 public final class ChunkOutput extends OutputStream {
 
   public static final int CHUNK_BYTES = 64 * 1024;

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A captured store, and its form in a file: in {@linkplain ChunkOutput chunks}, first a header
@@ -29,7 +28,6 @@ import org.apache.pekko.annotation.InternalApi;
  * length -1, and one {@link Fragment} as its value. They are written only once the store needs
  * them. The same state always makes the same bytes.
  */
-@InternalApi
 public final class KvSnapshot implements StateMachine.Capture {
 
   private static final int MAGIC = 0x54524b56;

@@ -11,15 +11,14 @@ import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Slots;
 import dev.troupe.raft.kv.Words;
 import dev.troupe.raft.kv.dump.DumpFormat;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.Fragment;
 import dev.troupe.raft.kv.value.ValueType;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Commands on keys and on the store as a whole. */
-@InternalApi
 public final class KeySyntax {
 
   private static final long CURSOR_AT_END = (long) Slots.COUNT << 32;
@@ -138,7 +137,10 @@ public final class KeySyntax {
       } else if (c.is(i, "type")) {
         ValueType type = type(c, i + 1);
         cursor = type == null ? CURSOR_AT_END : cursor;
-        flags = type == null || !c.hasTypes() ? 0 : (type.code() + 1) << KvCommand.TYPE_SHIFT;
+        flags =
+            type == null || !c.has(Revision.COLLECTIONS)
+                ? 0
+                : (type.code() + 1) << KvCommand.TYPE_SHIFT;
       } else {
         throw CommandException.syntax();
       }
@@ -152,7 +154,10 @@ public final class KeySyntax {
   /** Null if no key can have it. */
   private static ValueType type(Words c, int argument) {
     return Stream.of(ValueType.values())
-        .filter(type -> c.is(argument, type.word()) && (c.hasTypes() || type == ValueType.STRING))
+        .filter(
+            type ->
+                c.is(argument, type.word())
+                    && (c.has(Revision.COLLECTIONS) || type == ValueType.STRING))
         .findFirst()
         .orElse(null);
   }
@@ -185,7 +190,13 @@ public final class KeySyntax {
       throw CommandException.syntax();
     }
     return encode(
-        KvOp.FLUSH, c.hasTypes() && c.is(0, "flushdb") ? KvCommand.ONE_DATABASE : 0, 0, 0, c, 1, 1);
+        KvOp.FLUSH,
+        c.has(Revision.COLLECTIONS) && c.is(0, "flushdb") ? KvCommand.ONE_DATABASE : 0,
+        0,
+        0,
+        c,
+        1,
+        1);
   }
 
   public static byte[] rename(Words c, KvSettings limits) throws CommandException {
@@ -271,7 +282,7 @@ public final class KeySyntax {
       throw new CommandException("ERR Invalid TTL value, must be >= 0");
     }
     byte[] dump = c.bytes(3);
-    boolean collection = c.hasTypes() && DumpFormat.isCollection(dump);
+    boolean collection = c.has(Revision.COLLECTIONS) && DumpFormat.isCollection(dump);
     byte[] value =
         collection
             ? Fragment.whole(
@@ -279,7 +290,7 @@ public final class KeySyntax {
                         dump,
                         limits.maxValueBytes(),
                         Limits.indivisible(c, limits),
-                        c.hasRevision6()))
+                        c.has(Revision.GROUPS_AND_BITS)))
                 .toBytes()
             : DumpFormat.read(dump, limits.maxValueBytes());
     flags |= collection ? KvCommand.COLLECTION : 0;

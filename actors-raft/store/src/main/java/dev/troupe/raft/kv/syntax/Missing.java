@@ -2,23 +2,21 @@ package dev.troupe.raft.kv.syntax;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Words;
+import dev.troupe.raft.kv.migration.Revision;
 import java.util.Locale;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Refuses what Redis has and the store lacks. The errors have codes of their own, because phpredis
  * turns {@code ERR} into a plain false, which Laravel takes for a miss or ignores.
  *
- * <p>Scripts see these errors, so a change needs a new {@link
- * dev.troupe.raft.kv.KvCommand#REVISION}.
+ * <p>Scripts see these errors, so a change needs a new {@link Revision}.
  */
-@InternalApi
 public final class Missing {
 
   /**
-   * Of revision 4; later ones have many of them. Only commands on data: clients try the others, and
-   * fall back on "ERR unknown command".
+   * Only scripts without collections lack many of them. Only commands on data: clients try the
+   * others, and fall back on "ERR unknown command".
    */
   private static final Set<String> COMMANDS =
       Set.of(
@@ -65,7 +63,7 @@ public final class Missing {
       throw CommandException.refusal(
           "UNSUPPORTED unknown command '"
               + c.excerpt(0)
-              + (c.hasTypes()
+              + (c.has(Revision.COLLECTIONS)
                   ? "': the store lacks this command of Redis"
                   : "': the store has only strings in one database, and no messages"));
     }
@@ -73,7 +71,7 @@ public final class Missing {
 
   /** For a command on keys behind a refused SELECT. */
   public static CommandException database(Words c) {
-    if (c.hasTypes()) {
+    if (c.has(Revision.COLLECTIONS)) {
       return CommandException.refusal(
           "NODB a SELECT was refused: the store has the databases 0 to 15, and for clients of Redis Cluster only 0");
     }

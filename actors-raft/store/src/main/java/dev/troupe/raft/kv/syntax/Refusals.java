@@ -3,7 +3,6 @@ package dev.troupe.raft.kv.syntax;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Tells the errors that Redis would not give, for a limit or a missing feature, from all others.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>Many of them begin with ERR where they arise. They must, since a script in an old log entry
  * may have stored the text. For the same reason a change here needs a new revision.
  */
-@InternalApi
 public final class Refusals {
   private static final Pattern CODED = Pattern.compile("-(TOOLARGE|UNSUPPORTED|NODB) ");
 

@@ -5,12 +5,11 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.Words;
+import dev.troupe.raft.kv.migration.Revision;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** EVAL, its relatives, and SCRIPT. */
-@InternalApi
 public final class ScriptSyntax {
 
   private static final int LIMITS_BYTES = 5 * Integer.BYTES;
@@ -40,7 +39,11 @@ public final class ScriptSyntax {
         throw CommandException.arity("script|load");
       }
       return KvCommand.encode(
-          KvOp.SCRIPT_LOAD, c.hasTypes() ? KvCommand.TYPES : 0, 0, 0, c.bytes(2));
+          KvOp.SCRIPT_LOAD,
+          c.has(Revision.COLLECTIONS) ? Revision.COLLECTIONS.flag() : 0,
+          0,
+          0,
+          c.bytes(2));
     }
     if (c.is(1, "exists")) {
       if (c.count() < 3) {

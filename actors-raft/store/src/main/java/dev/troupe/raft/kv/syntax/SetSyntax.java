@@ -8,10 +8,8 @@ import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Words;
-import org.apache.pekko.annotation.InternalApi;
 
 /** SET and its relatives, with their options. */
-@InternalApi
 public final class SetSyntax {
 
   private static final int EXPIRY = KvCommand.RELATIVE | KvCommand.ABSOLUTE | KvCommand.KEEP_TTL;

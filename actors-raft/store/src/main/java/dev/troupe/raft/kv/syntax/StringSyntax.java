@@ -10,10 +10,8 @@ import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.Lcs;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Words;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Commands on values: what the client typed, checked against the limits, in its binary form. */
-@InternalApi
 public final class StringSyntax {
 
   private StringSyntax() {}

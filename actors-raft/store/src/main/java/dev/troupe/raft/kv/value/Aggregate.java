@@ -1,10 +1,8 @@
 package dev.troupe.raft.kv.value;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The value of a key that is no string. Immutable, and so safe for any thread. */
-@InternalApi
 public abstract sealed class Aggregate permits ListValue, Members, StreamValue {
   /** The value's own object and the root of its tree. */
   static final int OVERHEAD = 96;

@@ -6,14 +6,12 @@ import dev.troupe.raft.kv.value.GroupRecord.Pending;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The consumer groups of a stream, as one sorted sequence of {@link GroupRecord}s, so that they
  * travel in fragments as entries do. Immutable. Its lists are views for one thread, which take
  * logarithmic time to make.
  */
-@InternalApi
 public final class ConsumerGroups {
   public static final ConsumerGroups NONE = new ConsumerGroups(Tree.EMPTY, Tree.EMPTY, 0);
 

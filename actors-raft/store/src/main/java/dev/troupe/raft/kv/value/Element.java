@@ -3,7 +3,6 @@ package dev.troupe.raft.kv.value;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One element of a collection.
@@ -13,7 +12,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param number the bits of a score, or the place of a member or field in the order of their coming
  * @param hash of the name, in collections that are searched by name
  */
-@InternalApi
 public record Element(byte[] name, byte[] value, long number, int hash) {
   /** This record, an array's header and padding, and a place in a tree. */
   private static final int OVERHEAD = 64;

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Consecutive {@linkplain Aggregate#parts parts} of a collection, in the form that snapshots,
@@ -29,7 +28,6 @@ import org.apache.pekko.annotation.InternalApi;
  * @param from the index of the first of these elements
  * @param total the number of all its parts
  */
-@InternalApi
 public record Fragment(Aggregate empty, int from, int total, List<Element> elements) {
   /** A fragment fits a log entry, and is installed in some milliseconds. */
   private static final int MOST_BYTES = 256 << 10;
@@ -37,7 +35,7 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
   private static final int MOST_ELEMENTS = 8_192;
   private static final int MOST_MARKS = 5;
 
-  /** A type code of its own, so that no earlier release takes such records for entries. */
+  /** A type code of its own, so that no reader takes such records for entries. */
   private static final int STREAM_WITH_GROUPS = 0x80 | ValueType.STREAM.code();
 
   public static Fragment whole(Aggregate value) {

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.CommandException;
 import java.nio.ByteBuffer;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One fact about a stream's consumer groups. Names have one character for each byte, and times are
  * log time. A record is stored as an {@link Element} whose name is one of the {@link GroupKeys}.
  */
-@InternalApi
 public sealed interface GroupRecord {
   /** Of a group or consumer, in bytes. Each pending entry repeats both names. */
   int LONGEST_NAME = 1_024;

@@ -1,9 +1,6 @@
 package dev.troupe.raft.kv.value;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A hash. */
-@InternalApi
 public final class HashValue extends Unordered {
   public static final HashValue EMPTY = new HashValue(Tree.BY_NAME, 0, 0);
 

@@ -1,10 +1,8 @@
 package dev.troupe.raft.kv.value;
 
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A list. */
-@InternalApi
 public final class ListValue extends Aggregate {
   public static final ListValue EMPTY = new ListValue(Tree.EMPTY, 0);
 

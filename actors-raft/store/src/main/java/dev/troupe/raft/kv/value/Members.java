@@ -5,10 +5,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A collection whose elements are found by their names. */
-@InternalApi
 public abstract sealed class Members extends Aggregate permits Unordered, SortedSetValue {
   Members(Tree tree, long bytes) {
     super(tree, bytes);

@@ -3,10 +3,8 @@ package dev.troupe.raft.kv.value;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The 32-bit MurmurHash3 with seed 0, which orders keys and members alike on all machines. */
-@InternalApi
 public final class Murmur {
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);

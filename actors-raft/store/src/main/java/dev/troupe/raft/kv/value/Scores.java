@@ -6,10 +6,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Reads and prints scores as Redis does. {@code Double.toString} differs between JDKs. */
-@InternalApi
 public final class Scores {
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");

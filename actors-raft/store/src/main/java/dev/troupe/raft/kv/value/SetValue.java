@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A set. */
-@InternalApi
 public final class SetValue extends Unordered {
   public static final SetValue EMPTY = new SetValue(Tree.BY_NAME, 0, 0);
 

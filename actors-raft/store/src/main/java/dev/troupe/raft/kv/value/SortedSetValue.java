@@ -5,10 +5,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A sorted set: its members by score and name, and once more by name alone. */
-@InternalApi
 public final class SortedSetValue extends Members {
   public static final SortedSetValue EMPTY = new SortedSetValue(Tree.BY_SCORE, Tree.BY_NAME, 0);
 

@@ -1,10 +1,8 @@
 package dev.troupe.raft.kv.value;
 
 import java.nio.ByteBuffer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The id of a stream's entry. Both numbers are unsigned. */
-@InternalApi
 public record StreamId(long millis, long sequence) implements Comparable<StreamId> {
   public static final int BYTES = 2 * Long.BYTES;
   public static final StreamId MIN = new StreamId(0, 0);

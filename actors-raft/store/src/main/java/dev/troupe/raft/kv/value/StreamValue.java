@@ -4,15 +4,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A stream. Unlike other collections it stays when it is empty, and remembers its last id. */
-@InternalApi
 public final class StreamValue extends Aggregate {
   public static final StreamValue EMPTY =
       new StreamValue(Tree.EMPTY, 0, new Marks(StreamId.MIN, StreamId.MIN, 0), ConsumerGroups.NONE);
 
-  /** {@code added} is 0 until a command of revision 6 begins to count. */
+  /** {@code added} is 0 until a command begins to count. */
   private record Marks(StreamId lastId, StreamId lastDeleted, long added) {}
 
   private final Marks marks;

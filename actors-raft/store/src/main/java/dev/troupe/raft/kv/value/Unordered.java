@@ -2,10 +2,8 @@ package dev.troupe.raft.kv.value;
 
 import java.util.Comparator;
 import java.util.List;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A set or a hash. A small one shows its elements in the order of their coming, as in Redis. */
-@InternalApi
 public abstract sealed class Unordered extends Members permits SetValue, HashValue {
   /** Up to this size Redis packs a collection, and programs get used to its order. */
   public static final int SMALL = 128;

@@ -2,10 +2,8 @@ package dev.troupe.raft.kv.value;
 
 import java.util.List;
 import java.util.Locale;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The types of Redis. Their ordinals stand in logs, snapshots and backups. */
-@InternalApi
 public enum ValueType {
   STRING,
   LIST,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.value.ConsumerGroups;
 import dev.troupe.raft.kv.value.Element;
 import dev.troupe.raft.kv.value.GroupRecord.Consumer;
@@ -163,7 +164,7 @@ class AnyWordsTest {
               random.nextBoolean(),
               1 << 12,
               64,
-              true);
+              Revision.MEASURED_LIMITS.flag());
       Keys keys = new Keys(filled);
       answered += isAnswered(invocation, keys) ? 1 : 0;
       assertThat(

@@ -1,7 +1,8 @@
 // The tab Cluster: what GET /nodes says.
 
 import {
-  h, badge, bytes, code, count, heading, meter, name, note, notice, number, section, separated, table, tiles,
+  h, badge, bytes, code, count, heading, meter, name, nodeAddress, note, notice, number, section, separated,
+  table, tiles,
 } from '../view.js';
 
 const MOST_NODES = 100;
@@ -69,21 +70,17 @@ function disk(node, { folder, totalBytes, freeBytes, systems }) {
   ];
 }
 
-// The releases before 0.6.0 report no version, and are numbered by their formats.
 function build({ version, commit, date, format } = {}) {
-  return h('span', { class: 'build' }, version ?? (format ? `0.${format}` : 'unknown'),
+  return h('span', { class: 'build' }, version ?? 'unknown',
     [commit, date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it)));
 }
 
-function row(node, here) {
-  // An HTTP port is on its machine's loopback, so a link reaches only this machine's nodes.
-  const near = answers(node) && node.host === here?.host && node !== here
-    && Number(location.port) === here.ports.http;
+function row(node, href) {
   const tone = it => (it.ready ? (it.damage ? 'warn' : '') : 'bad');
   const state = !answers(node) ? badge('no answer', 'bad')
     : ails(node) ? badge('has a problem', 'warn') : badge('ready', 'good');
   return [
-    [h('b', {}, near ? h('a', { href: `//${location.hostname}:${Number(node.ports.http)}/` }, node.name) : node.name),
+    [h('b', {}, href ? h('a', { href }, node.name) : node.name),
       h('small', { class: 'detail host' }, separated([node.host, node.votes === false && 'no vote'].filter(Boolean), ', '))],
     state,
     separated(services(node).map(([service, it]) => badge(service, tone(it))), ' '),
@@ -111,7 +108,7 @@ export default async function (query, read) {
       summary(nodes),
       section('Nodes',
         table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani', 'Build'],
-          nodes.filter(node => shown.has(node)).map(node => row(node, here))),
+          nodes.filter(node => shown.has(node)).map(node => row(node, nodeAddress(node, { self, nodes })))),
         here?.clusterVersion && note(`The cluster version is ${here.clusterVersion.version}`
           + (here.clusterVersion.waitsFor ? `, because ${here.clusterVersion.waitsFor}.` : '.')),
         nodes.length > shown.size && note(`${shown.size} of ${number(nodes.length)} nodes are shown: `

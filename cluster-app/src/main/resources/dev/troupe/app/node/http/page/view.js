@@ -27,6 +27,13 @@ export function address(panel, query) {
 
 export const link = (panel, query, ...text) => h('a', { href: address(panel, query) }, text);
 
+/** Another node's page. An HTTP port is on its machine's loopback, so only this machine's nodes have one. */
+export function nodeAddress(node, { self, nodes }) {
+  const here = nodes.find(it => it.name === self);
+  return node.reachable !== false && node.host === here?.host && node !== here
+    && Number(location.port) === here.ports.http && `//${location.hostname}:${Number(node.ports.http)}/`;
+}
+
 /** A user's name for something. Characters that would hide or turn its text are spelt out. */
 export function name(text) {
   return h('bdi', {}, text.replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu,

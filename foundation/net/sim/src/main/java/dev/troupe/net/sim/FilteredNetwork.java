@@ -5,8 +5,10 @@ import dev.troupe.net.Address;
 import dev.troupe.net.ForwardingNetwork;
 import dev.troupe.net.Network;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /** A node's network that loses the messages that a test picks. */
+@InternalApi
 public record FilteredNetwork(Network network, Predicate<KryoMessage> passes)
     implements ForwardingNetwork {
 

@@ -3,13 +3,11 @@ package dev.troupe.raft.redis.feed;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A question of PUBSUB, which each node answers for its own subscribers. Libraries count their
  * peers by it, as socket.io does, so the answer must cover the nodes that those are connected to.
  */
-@InternalApi
 public interface Census {
   /** Its answer has each channel that is named behind this word. */
   String NUMSUB = "numsub";

@@ -7,9 +7,7 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.command.Blocking;
 import dev.troupe.raft.kv.events.FeedEvent;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +15,6 @@ import org.slf4j.LoggerFactory;
  * Serves a node's blocked clients and subscribers from the groups' feeds, which it reads only while
  * there are any. Any thread may call; the callbacks come on its loop.
  */
-@InternalApi
 public final class Hub {
   /** The end of a blocked command: a reply, a failure, or neither if it was cancelled in time. */
   public record Outcome(byte[] reply, CallFailure failure) {}
@@ -36,7 +33,6 @@ public final class Hub {
 
   private final StoreCalls calls;
   private final Loop loop;
-  private final BooleanSupplier hasFeeds;
   private final Waiters waiters = new Waiters();
   private final Topics topics = new Topics();
   private FeedReader reader; // null while nobody listens
@@ -44,11 +40,9 @@ public final class Hub {
   private long ticks;
   private long lastUse;
 
-  /** {@code hasFeeds} is false while some member is of an earlier release. */
-  public Hub(GroupClient store, Loop loop, BooleanSupplier hasFeeds) {
+  public Hub(GroupClient store, Loop loop) {
     this.calls = new StoreCalls(store, loop);
     this.loop = loop;
-    this.hasFeeds = hasFeeds;
   }
 
   public Topics topics() {
@@ -133,7 +127,7 @@ public final class Hub {
 
   private void use() {
     lastUse = ticks;
-    if (reader == null && hasFeeds.getAsBoolean()) {
+    if (reader == null) {
       reader = new FeedReader(calls, new Listener());
       reader.tick();
     }

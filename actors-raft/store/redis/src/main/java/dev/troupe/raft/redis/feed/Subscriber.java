@@ -1,9 +1,6 @@
 package dev.troupe.raft.redis.feed;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** A connection that listens. It is called on the hub's loop. */
-@InternalApi
 public interface Subscriber {
   /** Takes a message as a push of RESP3, and as an array of RESP2; others share both. */
   void onMessage(Topic topic, byte[] resp3, byte[] resp2);

@@ -10,14 +10,11 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps a node's part of the {@link SubscriberCounts} current. One round of reports is under way at
  * a time, and the changes of that time make the next. Any thread may call.
  */
-@InternalApi
 public final class SubscriberReports {
   private static final long RENEW_MILLIS = SubscriberCounts.LEASE_MILLIS / 5;
   private static final int REPORT_BYTES = 64 << 10;
@@ -26,7 +23,6 @@ public final class SubscriberReports {
   private final Loop loop;
   private final Topics topics;
   private final long node;
-  private final BooleanSupplier understood;
   private final Set<Topic> changed = new LinkedHashSet<>();
   private final List<Runnable> waiting = new ArrayList<>();
   private long sequence;
@@ -35,28 +31,21 @@ public final class SubscriberReports {
 
   /**
    * Reports under the number {@code node}, which no other node has, nor this one after a restart.
-   * {@code understood} is false while some member is of an earlier release.
    */
-  public SubscriberReports(
-      GroupClient store, Loop loop, Topics topics, long node, BooleanSupplier understood) {
+  public SubscriberReports(GroupClient store, Loop loop, Topics topics, long node) {
     this.calls = new StoreCalls(store, loop);
     this.loop = loop;
     this.topics = topics;
     this.node = node;
-    this.understood = understood;
   }
 
   /** Runs the action once the store has these topics' counts, or has not taken them. */
   public void report(Collection<Topic> some, Runnable then) {
     loop.execute(
         () -> {
-          if (understood.getAsBoolean()) {
-            changed.addAll(some);
-            waiting.add(then);
-            beginRound();
-          } else {
-            then.run();
-          }
+          changed.addAll(some);
+          waiting.add(then);
+          beginRound();
           if (!renewing) {
             renewing = true;
             loop.after(RENEW_MILLIS, this::renew);
@@ -122,9 +111,7 @@ public final class SubscriberReports {
     renewing = !topics.isEmpty();
     if (renewing) {
       loop.after(RENEW_MILLIS, this::renew);
-      if (understood.getAsBoolean()) {
-        calls.ask(SubscriberCounts.report(node, 0, List.of()), this::onReply, lost -> reportAll());
-      }
+      calls.ask(SubscriberCounts.report(node, 0, List.of()), this::onReply, lost -> reportAll());
     }
   }
 }

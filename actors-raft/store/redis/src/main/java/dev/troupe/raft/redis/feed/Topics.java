@@ -10,10 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The subscribers of a node. Safe for any thread. */
-@InternalApi
 public final class Topics {
   private final Map<Topic, Set<Subscriber>> channels = new ConcurrentHashMap<>();
   private final Map<Topic, Set<Subscriber>> patterns = new ConcurrentHashMap<>();

@@ -1,9 +1,6 @@
 package dev.troupe.raft.redis.resp;
 
-import org.apache.pekko.annotation.InternalApi;
-
 /** The bytes of a connection are not the Redis protocol; nothing after them can be understood. */
-@InternalApi
 public final class ProtocolException extends Exception {
 
   private static final long serialVersionUID = 1L;

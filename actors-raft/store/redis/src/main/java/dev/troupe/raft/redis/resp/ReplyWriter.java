@@ -4,14 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Gathers replies into few buffers, so that many leave in one system call. A buffer begins with
  * what the one before it came to hold: a client that pipelines does so again and again, and a
  * buffer that grows is copied.
  */
-@InternalApi
 public final class ReplyWriter {
 
   public static final int CHUNK_BYTES = 64 * 1024;

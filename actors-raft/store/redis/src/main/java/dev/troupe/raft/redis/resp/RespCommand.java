@@ -10,13 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One decoded command: its arguments as parts of the receive buffer. Argument 0 is its name. Valid
  * until the next one is decoded; one object serves all commands of a connection.
  */
-@InternalApi
 public final class RespCommand implements Words {
 
   private ByteBuf buffer;
@@ -28,7 +26,6 @@ public final class RespCommand implements Words {
   private String refusal;
   private boolean refusedWatch;
   private byte[] refusedScript;
-  private int revision;
   private int database;
   private boolean resp2;
 
@@ -84,8 +81,7 @@ public final class RespCommand implements Words {
   }
 
   /** Says how its connection stands. */
-  public void scope(int inUse, int selected, boolean inResp2) {
-    revision = inUse;
+  public void scope(int selected, boolean inResp2) {
     database = selected;
     resp2 = inResp2;
   }
@@ -93,16 +89,6 @@ public final class RespCommand implements Words {
   @Override
   public byte firstByte(int argument) {
     return buffer.getByte(base + offsets[first + argument]);
-  }
-
-  @Override
-  public boolean hasTypes() {
-    return revision >= 5;
-  }
-
-  @Override
-  public boolean hasRevision6() {
-    return revision >= 6;
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.troupe.raft.kv.KvSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds the commands in what a client sends: in one pass, without a copy, from pieces of any size.
@@ -12,7 +11,6 @@ import org.apache.pekko.annotation.InternalApi;
  * skipped, not kept, and leaves an error; a length that no client means is the end of the
  * connection.
  */
-@InternalApi
 public final class RespDecoder {
 
   /** As in Redis: what is above these is not a command over a limit, but not the protocol. */

@@ -3,13 +3,10 @@ package dev.troupe.raft.redis.sentinel;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The store's nodes, as a {@link Sentinel} reaches them. No method blocks. */
-@InternalApi
 public interface Peers {
   /** Where clients find a node; {@code sentinelPort} is 0 if it has none. */
-  @InternalApi
   record Node(String name, String host, int port, int sentinelPort) {}
 
   /** The name of this node. */

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +21,8 @@ import org.slf4j.LoggerFactory;
  * client asks just when its node has died, before any election. So a question is answered only once
  * the leader has given a sign of life that is younger than the question. Any thread may call.
  */
-@InternalApi
 public final class Sentinel {
   /** Closes connections of this node after their replies, so that their clients turn to another. */
-  @InternalApi
   public interface Connections {
     void close(boolean atSentinelPort);
   }

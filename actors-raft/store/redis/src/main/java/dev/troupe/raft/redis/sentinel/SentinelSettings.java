@@ -3,10 +3,8 @@ package dev.troupe.raft.redis.sentinel;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.util.Optional;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.redis.sentinel}; {@code troupe-redis.conf} explains each key. */
-@InternalApi
 public record SentinelSettings(String masterName, Optional<String> announceHost) {
   public static SentinelSettings of(Config root) {
     return new SentinelSettings(

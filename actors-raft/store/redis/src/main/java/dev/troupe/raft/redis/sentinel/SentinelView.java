@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /** A sentinel's knowledge at one moment, and its replies in the forms of Redis Sentinel. */
-@InternalApi
 public final class SentinelView {
   record Other(Node node, long silentMillis) {
     boolean isDown() {

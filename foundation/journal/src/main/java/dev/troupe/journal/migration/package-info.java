@@ -1,0 +1,2 @@
+/** Brings a journal of an earlier format to today's when its folder is opened. */
+package dev.troupe.journal.migration;
