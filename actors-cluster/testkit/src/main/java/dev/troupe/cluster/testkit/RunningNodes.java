@@ -53,6 +53,8 @@ final class RunningNodes {
   private final RealCluster cluster;
   private final NodeConfigs configs;
   private final Map<String, List<Consumer<ActorSystem<?>>>> versions = new HashMap<>();
+  private final Map<String, AppVersion> classes = new HashMap<>();
+  private final Map<String, Object> applications = new HashMap<>();
   private final Set<Cut> cuts = new HashSet<>();
 
   RunningNodes(
@@ -122,6 +124,8 @@ final class RunningNodes {
   }
 
   private void start(String name) {
+    Optional<AppVersion> version = Optional.ofNullable(classes.get(name));
+    version.ifPresent(it -> cluster.node(name).useClasses(it.newLoader()));
     if (cuts.isEmpty()) {
       cluster.startThroughOneMember(name);
     } else {
@@ -129,6 +133,18 @@ final class RunningNodes {
     }
     applyCuts(name);
     versions.getOrDefault(name, systems).forEach(it -> it.accept(cluster.node(name).system()));
+    version.ifPresent(it -> applications.put(name, it.start(cluster.node(name).system())));
+  }
+
+  void deploy(String name, AppVersion version) {
+    classes.put(name, version);
+  }
+
+  Object application(String name) {
+    if (!cluster.node(name).isUp() || !applications.containsKey(name)) {
+      throw new IllegalStateException("node " + name + " runs no AppVersion");
+    }
+    return applications.get(name);
   }
 
   void deploy(String name, Consumer<ActorSystem<?>> version) {

@@ -7,6 +7,7 @@ import dev.troupe.testkit.real.RealCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -37,6 +38,7 @@ public final class TroupeCluster
   private List<String> workers = List.of();
   private Config config = ConfigFactory.empty();
   private Function<String, Config> configOfNode = name -> ConfigFactory.empty();
+  private Optional<AppVersion> firstVersion = Optional.empty();
   private RunningNodes running;
   private ExtensionContext startedBy;
 
@@ -68,6 +70,14 @@ public final class TroupeCluster
     return this;
   }
 
+  /**
+   * All nodes begin with this version's classes, and start it after all that {@link #with} names.
+   */
+  public TroupeCluster version(AppVersion first) {
+    firstVersion = Optional.of(first);
+    return this;
+  }
+
   /** Settings of all nodes, in front of {@code application.conf} and of earlier calls. */
   public TroupeCluster config(String hocon) {
     config = ConfigFactory.parseString(hocon).withFallback(config);
@@ -86,6 +96,7 @@ public final class TroupeCluster
       throw new IllegalStateException("the cluster runs already");
     }
     running = new RunningNodes(voters, names(), systems, config, configOfNode);
+    firstVersion.ifPresent(first -> names().forEach(node -> running.deploy(node, first)));
     try {
       running.startAll();
     } catch (RuntimeException | AssertionError e) {
@@ -159,6 +170,26 @@ public final class TroupeCluster
   public void restart(String node, Consumer<ActorSystem<?>> version) {
     nodes().deploy(node, version);
     restart(node);
+  }
+
+  /** Stops a node in order, and starts it with another version's classes. */
+  public void deploy(String node, AppVersion version) {
+    nodes().deploy(node, version);
+    stop(node);
+    restart(node);
+  }
+
+  /** Deploys a version on all nodes, one after the other. */
+  public void deploy(AppVersion version) {
+    names().forEach(node -> deploy(node, version));
+  }
+
+  /**
+   * The object of the start class that runs on a node. The type must be one that the version does
+   * not bring itself, such as an interface of the test or of the JDK.
+   */
+  public <T> T application(String node, Class<T> type) {
+    return type.cast(nodes().application(node));
   }
 
   /** Nothing gets from one node to the other; the other direction is not touched. */

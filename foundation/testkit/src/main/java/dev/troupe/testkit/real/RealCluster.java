@@ -56,10 +56,7 @@ public final class RealCluster implements AutoCloseable {
         builder
             .config
             .withFallback(ConfigFactory.parseResources("troupe-testkit-folders.conf"))
-            .withFallback(ConfigFactory.load().getConfig("troupe.testkit.real.node"))
-            .withFallback(ConfigFactory.defaultOverrides())
-            .withFallback(ConfigFactory.defaultApplication())
-            .withFallback(ConfigFactory.defaultReferenceUnresolved());
+            .withFallback(ConfigFactory.load().getConfig("troupe.testkit.real.node"));
     for (int i = 0; i < builder.names.size(); i++) {
       String name = builder.names.get(i);
       Path folder = createFolder(builder.folder.resolve(name));

@@ -20,6 +20,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.ClusterCommand;
@@ -39,6 +40,7 @@ public final class RealNode {
   private final Function<RealNodeContext, Config> configOfNode;
   private final Function<RealNodeContext, Behavior<?>> root;
   private ActorSystem<Object> system;
+  private ClassLoader classes = Thread.currentThread().getContextClassLoader();
   private int lives;
 
   RealNode(
@@ -95,6 +97,12 @@ public final class RealNode {
     return system;
   }
 
+  /** Its next starts take classes and settings from this loader. */
+  @InternalApi
+  public void useClasses(ClassLoader loader) {
+    classes = loader;
+  }
+
   @SuppressWarnings("unchecked")
   void start(ClusterCommand join, LinkConditions lanes, Consumer<ActorSystem<?>> beforeSending) {
     lives++;
@@ -107,6 +115,9 @@ public final class RealNode {
                 ConfigValueFactory.fromAnyRef(dataFolder.toString()))
             .withFallback(configOfNode.apply(context))
             .withFallback(config)
+            .withFallback(ConfigFactory.defaultOverrides())
+            .withFallback(ConfigFactory.defaultApplication(classes))
+            .withFallback(ConfigFactory.defaultReferenceUnresolved(classes))
             .resolve(); // only now, as settings may follow from the node's folder
     Behavior<Object> behavior = (Behavior<Object>) root.apply(context);
     // The root and the caller both send, and either may be first.
@@ -116,7 +127,9 @@ public final class RealNode {
               beforeSending.accept(actor.getSystem());
               return behavior;
             });
-    system = ActorSystem.create(announced, systemName, BootstrapSetup.create(own).and(lanes));
+    system =
+        ActorSystem.create(
+            announced, systemName, BootstrapSetup.create(own).withClassloader(classes).and(lanes));
     beforeSending.accept(system);
     Cluster.get(system).manager().tell(join);
   }
