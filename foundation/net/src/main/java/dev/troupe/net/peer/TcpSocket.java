@@ -1,0 +1,26 @@
+package dev.troupe.net.peer;
+
+/**
+ * One end of a connection, or a listener, as Linux reports it.
+ *
+ * @param uid means nothing unless the socket {@link #isHeld}: Linux then reports 0, as for root
+ */
+record TcpSocket(int state, long uid, long inode) {
+  private static final int ESTABLISHED = 1;
+  private static final int SYN_SENT = 2;
+  private static final int SYN_RECV = 3;
+  private static final int LISTEN = 10;
+
+  /** Whether a process has it open, and it is past its handshake. */
+  boolean isHeld() {
+    return inode != 0 && state != SYN_SENT;
+  }
+
+  boolean awaitsAccept() {
+    return inode == 0 && (state == ESTABLISHED || state == SYN_RECV);
+  }
+
+  boolean listens() {
+    return state == LISTEN;
+  }
+}
