@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +148,10 @@ final class ReportReader {
     Fault fault = attempt.fault();
     if (fault.kind() == Fault.Kind.STOPPED) { // not by its own fault
       answers.add(() -> scheduler.failed(id, AttemptOutcome.STOPPED, ""));
+      return;
+    }
+    if (fault.kind() == Fault.Kind.BAD_JOB && CodeVersion.isRefusal(fault.text())) {
+      answers.add(() -> scheduler.foundOtherCode(id, fault.text()));
       return;
     }
     answers.add(() -> scheduler.failed(id, AttemptOutcome.FAILED, fault.text()));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,9 @@ final class Scheduler {
 
   /** The workers whose disks have room for the job. */
   private final Set<String> withRoom = new TreeSet<>();
+
+  /** By the life of a worker: why it cannot run the job's version of the code. */
+  private final Map<Long, String> otherCode = new HashMap<>();
 
   private OptionalLong withoutRoomSince = OptionalLong.empty();
   private OptionalLong reducingSince = OptionalLong.empty();
@@ -133,7 +137,7 @@ final class Scheduler {
       return;
     }
     slots.take(report);
-    if (report.noRoomFor(setup.job()).isEmpty()) {
+    if (report.noRoomFor(setup.job()).isEmpty() && !otherCode.containsKey(report.life())) {
       withRoom.add(report.worker().node());
     } else {
       withRoom.remove(report.worker().node());
@@ -221,7 +225,10 @@ final class Scheduler {
       return Optional.empty();
     }
     String node = Collections.min(workers.nodes());
-    if (!workers.report(node).takesOwnerOf(setup.job())) {
+    if (otherCode.containsKey(workers.report(node).life())) {
+      String cause = otherCode.get(workers.report(node).life());
+      return Optional.of("no worker can run the job; on " + node + ", " + cause);
+    } else if (!workers.report(node).takesOwnerOf(setup.job())) {
       return Optional.of(workers.report(node).sandboxRefusal());
     }
     String cause = workers.report(node).noRoomFor(setup.job());
@@ -281,6 +288,16 @@ final class Scheduler {
       tasks.failed(id.task(), attempt.worker.node());
       settle(attempt.worker, id, false);
       end(attempt, outcome, why);
+    }
+  }
+
+  /** The attempt has not begun, which is no failure. Its worker gets no more tasks of the job. */
+  void foundOtherCode(AttemptId id, String why) {
+    Attempt attempt = tasks.find(id);
+    if (attempt != null) {
+      otherCode.put(attempt.life, why);
+      withRoom.remove(attempt.worker.node());
+      failed(id, AttemptOutcome.STOPPED, why);
     }
   }
 

@@ -4,16 +4,19 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
@@ -43,6 +46,7 @@ final class Drivers {
     int crashes;
     int losses;
     OptionalLong withoutRoomSince = OptionalLong.empty();
+    final Set<String> withOtherCode = new HashSet<>();
   }
 
   private final NodeClock clock;
@@ -85,6 +89,9 @@ final class Drivers {
       watch.gone = true;
       watch.why = call.why();
       watch.crashes += crashed ? 1 : 0;
+      if (CodeVersion.isRefusal(call.why())) {
+        watch.withOtherCode.add(chain.driver().node());
+      }
     }
   }
 
@@ -138,7 +145,8 @@ final class Drivers {
   }
 
   /**
-   * The node with the fewest drivers, and if possible not the chain's last one.
+   * The node with the fewest drivers, and if possible neither one with other code nor the chain's
+   * last one.
    *
    * @param taken the node of each other chain's driver
    * @param isFirst whether its owner has no other driver
@@ -156,7 +164,8 @@ final class Drivers {
             w -> drivers.applyAsLong(w.worker().node()) < Math.max(FOR_A_WORKER, w.slots()) + extra)
         .map(worker -> worker.worker().node())
         .min(
-            Comparator.<String, Boolean>comparing(chain.driver().node()::equals)
+            Comparator.<String, Boolean>comparing(of(chain).withOtherCode::contains)
+                .thenComparing(chain.driver().node()::equals)
                 .thenComparingLong(drivers));
   }
 

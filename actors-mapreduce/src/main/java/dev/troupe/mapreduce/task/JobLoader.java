@@ -5,18 +5,23 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import org.apache.pekko.annotation.InternalApi;
@@ -39,6 +44,9 @@ public final class JobLoader implements AutoCloseable {
 
   /** One job for each mapper and kind of input. */
   private final Map<String, JobSpec> described = new TreeMap<>();
+
+  /** The classes that tasks use besides a job's own, such as those of a pipeline's functions. */
+  private final Set<String> used = new HashSet<>();
 
   /** Throws an {@link InvalidJobException} if there is no such jar. */
   public JobLoader(Optional<Path> jar) {
@@ -138,6 +146,22 @@ public final class JobLoader implements AutoCloseable {
               ? TableWrite.withColumns(spec, classes.outputColumns())
               : spec;
         });
+  }
+
+  /** Notes that the tasks of later jobs use this class. */
+  public void uses(String type) {
+    used.add(type.replace('/', '.'));
+  }
+
+  /** A job or chain from the class path with its {@link CodeVersion}; a jar needs none. */
+  public JobSpec withVersion(JobSpec job) {
+    if (job.jar().isPresent() || "false".equals(job.parameters().get(LibraryCheck.PARAMETER))) {
+      return job;
+    }
+    List<String> classes = new ArrayList<>(used);
+    classes.addAll(
+        ChainJob.is(job) ? List.of(job.parameters().get(ChainJob.CLASS)) : JobClasses.names(job));
+    return CodeVersion.stamp(job, classes, loader.getParent());
   }
 
   /** Throws an {@link InvalidJobException} for a parameter that no step so far has looked at. */

@@ -84,7 +84,7 @@ public record JobSubmission(
             output,
             attachments.parameters(folder, parameters),
             attachments.jar(folder));
-    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), this::withBounds));
+    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), this::completed));
   }
 
   /** Describes a chain that the cluster is to run, and brings its attachments into GFS. */
@@ -106,7 +106,7 @@ public record JobSubmission(
             attachments.parameters(folder, parameters),
             attachments.jar(folder));
     ParameterCheck.checkNames(chain, parameters);
-    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), UnaryOperator.identity()));
+    return new Prepared(id, uploaded(folder, RangedModes.marked(spec), loader::withVersion));
   }
 
   private JobSpec uploaded(String folder, JobSpec spec, UnaryOperator<JobSpec> then) {
@@ -131,13 +131,13 @@ public record JobSubmission(
         job, inputs, output, attachments.parameters(folder, parameters), attachments.jar(folder));
   }
 
-  /** The job with the bounds that its partitioner needs, if any. */
-  public JobSpec withBounds(JobSpec spec) {
+  /** The job with the version of its code, and the bounds that its partitioner may need. */
+  public JobSpec completed(JobSpec spec) {
     return loader.call(
         spec.mapper(),
         () -> {
           try {
-            return JobPreparation.withBounds(spec, loader.classes(spec), files);
+            return loader.withVersion(JobPreparation.withBounds(spec, loader.classes(spec), files));
           } catch (IOException | TaskFailure e) {
             throw new CompletionException(e);
           }
@@ -230,7 +230,7 @@ public record JobSubmission(
     public JobStatus run(
         Job job, List<String> inputs, String output, Map<String, String> parameters)
         throws InterruptedException {
-      JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
+      JobSpec spec = completed(describe(job, inputs, output, parameters, folder));
       table.check(spec);
       String id =
           entry

@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.TaskStatus;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -130,6 +131,7 @@ final class ThreadRunner implements TaskRunner {
 
     private void run(Task<T> task) {
       try {
+        CodeVersion.check(job, loader);
         result.complete(task.run(new JobClasses(job, loader), status));
       } catch (TaskFailure e) {
         result.completeExceptionally(e);

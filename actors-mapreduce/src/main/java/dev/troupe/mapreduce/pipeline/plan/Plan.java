@@ -74,9 +74,9 @@ public record Plan(String name, List<Stage> stages, List<Site> watched) implemen
   /**
    * The plan with the values that its functions have captured, so that all attempts see the same.
    */
-  public byte[] toBytes() {
+  public byte[] toBytes(Consumer<Object> observer) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    write(bytes, seen -> {});
+    write(bytes, observer);
     return bytes.toByteArray();
   }
 

@@ -18,11 +18,14 @@ import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.pipeline.review.ReviewedPlan;
+import dev.troupe.mapreduce.pipeline.type.Target;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.ListingRules;
+import java.lang.invoke.SerializedLambda;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +64,9 @@ public final class PipelineRun {
       throw new InvalidJobException("a pipeline needs the Steps that Troupe gives to a chain");
     }
     Plan plan = reviewed.plan();
-    byte[] bytes = plan.toBytes();
+    JobLoader classes = chain.backend().loader();
+    classes.uses(reviewed.pipeline());
+    byte[] bytes = plan.toBytes(captured -> classes.uses(classOf(captured)));
     List<JobSpec> writers =
         plan.results().stream().map(it -> StageJob.writer(it, chain.parameters())).toList();
     chain.willWrite(writers.get(0)); // several make a new folder, whatever their kinds
@@ -74,13 +79,20 @@ public final class PipelineRun {
         ListingRules.checkOnce(
             chain.inputs(), chain.parameters().asMap(), chain.backend()::absoluteFiles);
       }
-      chain.backend().loader().checkLibraries(reviewed.pipeline(), chain.parameters().asMap());
+      classes.checkLibraries(reviewed.pipeline(), chain.parameters().asMap());
     }
     String path = chain.save(bytes);
     // All stages see the values that the first driver has captured, such as the time of day.
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     Plan first = chain.backend().writtenEarlier(path).map(it -> Plan.of(it, loader)).orElse(plan);
     return new PipelineRun(first, chain, reviewed.ofAllStages()).run(path);
+  }
+
+  private static String classOf(Object captured) {
+    if (captured instanceof SerializedLambda lambda) {
+      return lambda.getCapturingClass();
+    }
+    return captured instanceof Target method ? method.owner() : captured.getClass().getName();
   }
 
   private Steps.Step run(String path) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.reuse;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobClassLoader;
 import dev.troupe.mapreduce.task.JobClasses;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,6 +63,7 @@ public final class LoadedJob {
   public JobClasses classes(String id, JobSpec spec) {
     if (!id.equals(job)) {
       Thread.currentThread().setContextClassLoader(loader);
+      CodeVersion.check(spec, loader);
       classes = new JobClasses(spec, loader);
       job = id;
     }

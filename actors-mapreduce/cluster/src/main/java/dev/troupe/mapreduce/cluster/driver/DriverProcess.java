@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSocket;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -131,6 +132,9 @@ final class DriverProcess implements DriverNode {
 
   private static DriverCall verdict(Fault fault, String trouble) {
     String why = (fault.text() + "\n" + fault.trace()).stripTrailing();
+    if (CodeVersion.isRefusal(fault.text())) {
+      return DriverCall.because(Kind.LOST, fault.text());
+    }
     return switch (fault.kind()) {
       case STOPPED -> DriverCall.because(Kind.LOST, trouble);
       case DISK -> DriverCall.because(Kind.LOST, why);

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -61,10 +62,13 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
    */
   static JobSpec describe(JobSpec chain, Path shared, Path socket) {
     Path named = socket.startsWith(shared) ? shared.relativize(socket) : socket;
+    Map<String, String> parameters = new TreeMap<>(chain.parameters());
+    parameters.keySet().retainAll(List.of(CodeVersion.PARAMETER));
+    parameters.put(SOCKET, named.toString());
     return SideFiles.in(
         shared,
         describe(chain.name(), List.of("/chain"), "/none", chain.parameters(), chain.jar())
-            .withParameters(Map.of(SOCKET, named.toString())));
+            .withParameters(parameters));
   }
 
   private static JobSpec describe(

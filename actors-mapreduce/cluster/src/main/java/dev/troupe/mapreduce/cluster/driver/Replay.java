@@ -24,6 +24,7 @@ import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.mapreduce.task.version.CodeVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ final class Replay implements ChainRun.Backend {
     this.loader = loader;
     this.folder = ChainJob.folder(order.job());
     this.parameters = new TreeMap<>(order.spec().parameters());
-    List.of(ChainJob.CLASS, JobKey.DIGEST, HashedParameters.FORMAT.getKey())
+    List.of(ChainJob.CLASS, JobKey.DIGEST, CodeVersion.PARAMETER, HashedParameters.FORMAT.getKey())
         .forEach(parameters::remove);
     // No registry, since steps are begun here.
     this.submission = new JobSubmission(files, null, loader, JobAttachments.NONE, Optional.empty());
@@ -93,7 +94,7 @@ final class Replay implements ChainRun.Backend {
     long hash = JobFingerprint.of(spec);
     JobStatus status = ask(DriverCall.run(step, hash, Optional.empty()));
     if (!status.job().equals(id)) {
-      status = ask(DriverCall.run(step, hash, Optional.of(submission.withBounds(spec))));
+      status = ask(DriverCall.run(step, hash, Optional.of(submission.completed(spec))));
     }
     JobStatus ended = status.phase().isLast() ? status : await(node.whenEnded(id));
     ended.counters().forEach(this::keepIfNote);
