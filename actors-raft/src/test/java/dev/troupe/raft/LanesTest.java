@@ -9,10 +9,12 @@ import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.LaneHello;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.testing.Await;
+import dev.troupe.testing.OtherAccount;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +157,19 @@ class LanesTest {
       write(caller, hello);
       assertThat(caller.getInputStream().read()).as("closed").isEqualTo(-1);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherAccountIsGreetedOnlyIfItIsListed(boolean listed) throws Exception {
+    OtherAccount.assume();
+    Node a = start(0, listed ? "troupe.allowed-accounts = [65534]" : "");
+    String hello =
+        new LaneHello("pekko://lanes@127.0.0.1:1", a.address())
+            .encode(io.netty.buffer.UnpooledByteBufAllocator.DEFAULT)
+            .toString(StandardCharsets.ISO_8859_1);
+    String answer = OtherAccount.exchange("127.0.0.1", a.lanes().port(), hello);
+    assertThat(answer.contains("TROUPE")).isEqualTo(listed);
   }
 
   @ParameterizedTest

@@ -3,13 +3,13 @@ package dev.troupe.company.machines;
 /** What carries the messages of Raft between the machines. */
 enum Transport {
   /** Artery with mutual TLS, as between real machines. */
-  TLS("10.0.0.", ""),
+  TLS("10.0.0.", "troupe.clients.tls-required = off"),
 
   /**
    * Raft's lanes, without TLS. A node does without TLS only at a loopback address, so the machines
-   * have such addresses, and route them over the switch.
+   * have such addresses, and route them over the switch. No machine sees the accounts of another.
    */
-  LANES("127.1.0.", "troupe.raft.lane.enabled = on");
+  LANES("127.1.0.", "troupe.raft.lane.enabled = on, troupe.allowed-accounts = [\"*\"]");
 
   private final String subnet;
   private final String settings;

@@ -7,6 +7,7 @@ import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.NodeWorld;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.spi.FileSystemProvider;
@@ -71,6 +72,7 @@ final class StandaloneMount {
         .withFallback(ConfigFactory.parseString(GUEST))
         .withFallback(program.withOnlyPath("troupe.frangipani"))
         .withFallback(program.withOnlyPath("troupe.net"))
+        .withFallback(program.withOnlyPath(AllowedAccounts.SETTING))
         .withFallback(ConfigFactory.defaultReference(loader));
   }
 

@@ -84,6 +84,12 @@ final class LaneDoor {
       channel.close();
       return;
     }
+    if (!settings
+        .accounts()
+        .admits(channel.localAddress(), channel.remoteAddress(), LaneSettings.PORT)) {
+      channel.close();
+      return;
+    }
     open.add(channel);
     int port = ((InetSocketAddress) channel.localAddress()).getPort();
     settings.tls().ifPresent(tls -> tls.answer(channel, settings.bindHost(), port));

@@ -157,10 +157,18 @@ final class LanePeer {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-      context.write(new LaneHello(self, peer).encode(context.alloc()));
-      context.writeAndFlush(LaneSigns.ofLife(context.alloc()));
       limit =
           context.executor().schedule(() -> context.close(), CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+      Channel channel = context.channel();
+      if (!settings
+          .accounts()
+          .trusts(channel.localAddress(), channel.remoteAddress(), LaneSettings.PORT)) {
+        place = null;
+        context.close();
+        return;
+      }
+      context.write(new LaneHello(self, peer).encode(context.alloc()));
+      context.writeAndFlush(LaneSigns.ofLife(context.alloc()));
     }
 
     @Override

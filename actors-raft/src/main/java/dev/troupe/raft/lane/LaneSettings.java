@@ -2,6 +2,7 @@ package dev.troupe.raft.lane;
 
 import com.typesafe.config.Config;
 import dev.troupe.kryo.LinkConditions;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -15,9 +16,17 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * @param bindHost where it listens
  * @param maxFrameBytes of one message
  * @param tls present whenever Artery has TLS
+ * @param accounts of this machine that may be at the other end
  */
 record LaneSettings(
-    LaneLimits own, String host, String bindHost, int maxFrameBytes, Optional<LaneTls> tls) {
+    LaneLimits own,
+    String host,
+    String bindHost,
+    int maxFrameBytes,
+    Optional<LaneTls> tls,
+    AllowedAccounts accounts) {
+
+  static final String PORT = "direct Raft";
 
   private static final String ARTERY = "pekko.remote.artery.";
 
@@ -41,12 +50,15 @@ record LaneSettings(
     Config config = system.settings().config();
     String bindHost = config.getString(ARTERY + "bind.hostname");
     long maxFrame = config.getBytes(ARTERY + "advanced.maximum-frame-size");
+    Optional<LaneTls> tls =
+        LaneTls.of(
+            system.classicSystem(), system.dispatchers().lookup(DispatcherSelector.blocking()));
     return new LaneSettings(
         own,
         host,
         bindHost.isEmpty() ? host : bindHost,
         (int) Math.min(Integer.MAX_VALUE, maxFrame),
-        LaneTls.of(
-            system.classicSystem(), system.dispatchers().lookup(DispatcherSelector.blocking())));
+        tls,
+        tls.isPresent() ? AllowedAccounts.ALL : AllowedAccounts.of(config));
   }
 }

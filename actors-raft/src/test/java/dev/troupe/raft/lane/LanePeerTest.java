@@ -2,6 +2,8 @@ package dev.troupe.raft.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.peer.AllowedAccounts;
+import dev.troupe.testing.OtherListener;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -20,7 +22,20 @@ class LanePeerTest {
           "127.0.0.1",
           "127.0.0.1",
           1024,
-          Optional.empty());
+          Optional.empty(),
+          AllowedAccounts.OWN);
+
+  @Test
+  void nothingIsSentToAPortOfAnotherAccount() throws Exception {
+    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "peer");
+    try (OtherListener other = new OtherListener(0)) {
+      new LanePeer(NodeLoop.of(system), SETTINGS, Runnable::run, "pekko://a", "pekko://b")
+          .isAt("127.0.0.1", other.port());
+      assertThat(other.nextClientSends()).isFalse();
+    } finally {
+      system.terminate();
+    }
+  }
 
   /** They share the thread of the lanes. */
   @Test

@@ -9,10 +9,12 @@ import java.util.Optional;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.IOUtils;
 
 /**
  * One connection to one node, with the commands that make writes exactly once over sockets: {@code
@@ -63,7 +65,7 @@ public final class StoreConnection implements AutoCloseable {
     Connection connection =
         tls.isPresent()
             ? new Connection(() -> socket(tls.get(), node, connectLimit, replyLimit), config)
-            : new Connection(new HostAndPort(node.host(), node.port()), config);
+            : new Connection(() -> plainSocket(node, config), config);
     try {
       connection.sendCommand(PING);
       connection.getOne();
@@ -73,6 +75,18 @@ public final class StoreConnection implements AutoCloseable {
       connection.close();
       throw e;
     }
+  }
+
+  private static Socket plainSocket(Endpoint node, DefaultJedisClientConfig config) {
+    Socket socket =
+        new DefaultJedisSocketFactory(new HostAndPort(node.host(), node.port()), config)
+            .createSocket();
+    if (!node.accounts()
+        .trusts(socket.getLocalSocketAddress(), socket.getRemoteSocketAddress(), "Redis")) {
+      IOUtils.closeQuietly(socket);
+      throw new JedisConnectionException("another account has the port of " + node);
+    }
+    return socket;
   }
 
   private static Socket socket(

@@ -2,6 +2,8 @@ package dev.troupe.app.ops;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.ops.client.CommandUser;
 import dev.troupe.app.ops.client.DataPortAccess;
 import dev.troupe.app.ops.client.LaneNodes;
@@ -10,9 +12,11 @@ import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.audit.Audit;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -80,7 +84,10 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
     LaneSettings plain = LaneSettings.client(name(cluster));
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);
-    ActorSystem<Void> system = start(config.join());
+    AllowedAccounts accounts = NodeAccounts.ofCluster(cluster.places().get(0));
+    ConfigValue trusted =
+        ConfigValueFactory.fromIterable(accounts.all() ? Set.of("*") : accounts.uids());
+    ActorSystem<Void> system = start(config.join().withValue(AllowedAccounts.SETTING, trusted));
     return new CommandLane(system, DataLane.open(system, self), nodes);
   }
 

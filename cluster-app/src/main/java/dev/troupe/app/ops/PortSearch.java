@@ -1,6 +1,9 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,19 @@ public final class PortSearch {
             .mapToObj(i -> Place.of(Path.of(""), basePort, i)) // their folders are not known
             .toList();
     this.answers = new StatusClient().askPorts(asked.stream().map(Place::http).toList());
+  }
+
+  /** Ends the command if another account has answered. */
+  public void requireAccounts(AllowedAccounts trusted) {
+    for (int i = 0; i < asked.size(); i++) {
+      int port = asked.get(i).http();
+      if (answers.get(i).isPresent() && !trusted.listenAt(port)) {
+        throw new CommandFailure(
+            ExitCode.NOBODY,
+            "the node at port %s runs under another account; if you trust it, give --base-port %s"
+                .formatted(port, basePort));
+      }
+    }
   }
 
   /** Where was asked. */

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeAccounts;
 import dev.troupe.app.ops.PortSearch;
 import dev.troupe.app.ops.admin.AdminFile;
 import dev.troupe.app.ops.admin.LoginFile;
@@ -101,6 +102,9 @@ public final class ClusterOptions {
       return AdminFile.cluster(login);
     }
     PortSearch ports = search(basePort == null ? usualPort : basePort);
+    if (basePort == null) {
+      ports.requireAccounts(NodeAccounts.ofGuess());
+    }
     return ports.cluster().or(ports::alone);
   }
 

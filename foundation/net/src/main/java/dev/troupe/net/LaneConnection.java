@@ -1,5 +1,6 @@
 package dev.troupe.net;
 
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.tls.TlsFailure;
 import io.netty.buffer.ByteBuf;
@@ -49,9 +50,19 @@ final class LaneConnection extends FrameReader {
       refuse(context, "it is outside " + LaneLimits.PATH + ".allowed-networks");
     } else if (lane.isCrowded()) {
       refuse(context, "there are too many connections");
-    } else if (lane.tls().isEmpty()) {
+    } else if (lane.tls().isEmpty() && isOfAllowedAccount(context.channel())) {
       begin(context);
+    } else if (lane.tls().isEmpty()) {
+      end = "its account is not in " + AllowedAccounts.SETTING;
+      end(context);
     }
+  }
+
+  private boolean isOfAllowedAccount(Channel channel) {
+    AllowedAccounts accounts = lane.limits().accounts();
+    return called == null
+        ? accounts.admits(channel.localAddress(), channel.remoteAddress(), "data")
+        : accounts.trusts(channel.localAddress(), channel.remoteAddress(), "data");
   }
 
   private boolean isAllowed(Channel caller) {

@@ -2,6 +2,7 @@ package dev.troupe.net;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.time.Duration;
 
 /**
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param silentAfter so long without a sign of life
  * @param threads that read and write
  * @param allowedNetworks whose machines may connect
+ * @param accounts of this machine that may be at the other end without TLS
  */
 record LaneLimits(
     int maxMessageBytes,
@@ -22,7 +24,8 @@ record LaneLimits(
     Duration connectWithin,
     Duration silentAfter,
     int threads,
-    IpNetworks allowedNetworks) {
+    IpNetworks allowedNetworks,
+    AllowedAccounts accounts) {
 
   static final String PATH = "troupe.net";
 
@@ -42,7 +45,8 @@ record LaneLimits(
             time(own, "silent-after"),
             (int) within(own, "threads", own.getInt("threads"), 1, 64),
             IpNetworks.parse(own.getStringList("allowed-networks"))
-                .orElseThrow(() -> bad("allowed-networks", "must be " + IpNetworks.FORMS)));
+                .orElseThrow(() -> bad("allowed-networks", "must be " + IpNetworks.FORMS)),
+            AllowedAccounts.of(config));
     if (limits.maxWaitingBytes < limits.maxMessageBytes) {
       throw bad("max-waiting-bytes", "less than max-message-bytes: no such message would be sent");
     }

@@ -185,6 +185,12 @@ public final class ProcessTaskRunner implements TaskRunner {
     Optional<String> user = JobOwner.of(job);
     boolean network =
         user.flatMap(name -> sandboxes.map(it -> it.allowsNetwork(name))).orElse(false);
+    if (network && sandboxes.get().isNetworkUnsafe()) {
+      return ChildAnswer.of(
+          Fault.of(
+              Fault.Kind.BAD_JOB,
+              "without TLS between the nodes, the right network would make an administrator of its user; set troupe.node.tls, or take that right away"));
+    }
     int heap = containers.heapFor(attempt.job().heapMegabytes());
     ChildProcess child;
     try {

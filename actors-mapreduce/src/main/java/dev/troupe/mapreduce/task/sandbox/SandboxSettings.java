@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.sandbox;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
  * The keys of {@code troupe.mapreduce.task.sandbox}, which {@code reference.conf} explains.
  *
  * @param hidden all paths that Troupe's settings name, and the files of those settings
+ * @param accountIsProof whether the ports between nodes take the node's account for a node
  */
-public record SandboxSettings(String program, List<Path> readOnly, List<Path> hidden) {
+public record SandboxSettings(
+    String program, List<Path> readOnly, List<Path> hidden, boolean accountIsProof) {
 
   private static final String SECTION = "troupe.mapreduce.task.sandbox";
 
@@ -35,8 +38,12 @@ public record SandboxSettings(String program, List<Path> readOnly, List<Path> hi
             .distinct()
             .map(Path::of)
             .toList();
+    boolean tls = config.getString("pekko.remote.artery.transport").equalsIgnoreCase("tls-tcp");
     return new SandboxSettings(
-        config.getString(SECTION + ".program"), readOnly.stream().map(Path::of).toList(), hidden);
+        config.getString(SECTION + ".program"),
+        readOnly.stream().map(Path::of).toList(),
+        hidden,
+        !tls && !AllowedAccounts.of(config).all());
   }
 
   private static Stream<String> texts(ConfigValue value) {

@@ -139,6 +139,11 @@ public final class Sandboxes {
     return users.named(user).mayWrite(JobOwner.NETWORK);
   }
 
+  /** A task has the node's uid, so with the network it could pass for a node or its owner. */
+  public boolean isNetworkUnsafe() {
+    return settings.accountIsProof();
+  }
+
   /** Makes the folders of one sandbox in a new folder, which no other account can enter. */
   public Sandbox create(Path folder, boolean network) throws IOException {
     return new Sandbox(this, root.toRealPath(), folder, network);

@@ -103,10 +103,13 @@ class SandboxTest {
     Files.writeString(Files.createDirectories(top.resolve("opt/node")).resolve("secret"), "secret");
     Files.writeString(top.resolve("opt/program"), "program");
     secret = Files.writeString(top.resolve("key.pem"), "secret");
-    Sandboxes sandboxes =
-        sandboxes(
-            "troupe { node.data = \"%s/opt/node\", mapreduce.task.sandbox.read-only = [\"%<s/opt\"] }"
-                .formatted(top));
+    startRunner(
+        "pekko.remote.artery.transport = tls-tcp, troupe { node.data = \"%s/opt/node\", mapreduce.task.sandbox.read-only = [\"%<s/opt\"] }"
+            .formatted(top));
+  }
+
+  private void startRunner(String settings) throws IOException {
+    Sandboxes sandboxes = sandboxes(settings);
     assumeTrue(sandboxes.trouble().isEmpty(), sandboxes.trouble());
     runner =
         new ProcessTaskRunner(
@@ -173,6 +176,15 @@ class SandboxTest {
       assertThat(run("ann", TestJobs.of(Calls.class), given).counters())
           .containsKey("connected true");
     }
+  }
+
+  @Test
+  void withoutTlsNoTaskGetsTheNetwork() throws Exception {
+    runner.close();
+    startRunner("");
+    users.update(List.of(User.of("ann", "a", JOBS, Right.parse("network", true))));
+    assertThatThrownBy(() -> shell("ann", "true")).hasMessageContaining("troupe.node.tls");
+    assertThat(sandboxes("troupe.allowed-accounts = [\"*\"]").isNetworkUnsafe()).isFalse();
   }
 
   @Test

@@ -155,7 +155,7 @@ final class ItemBackup implements ServiceBackup.Data {
     return new Report(taken, items, bytes, copied);
   }
 
-  private static HttpRequest.Builder request(Place node, String query) {
+  private static HttpRequest.Builder request(Place node, String query) throws IOException {
     HttpRequest.Builder request = NodeRoutes.request(node, "/items" + query).timeout(LIMIT);
     secret(node).ifPresent(secret -> request.header(RouteSecret.HEADER, secret));
     return request;

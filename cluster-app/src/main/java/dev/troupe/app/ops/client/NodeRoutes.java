@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.NodeAccounts;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.RemoteAccess;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -49,6 +51,7 @@ public final class NodeRoutes {
   /** A status needs no secret, and is also asked of ports that may not be a node's. */
   private static HttpURLConnection openWithoutUser(Place node, String path, Duration limit)
       throws IOException {
+    requireListening(node);
     var http = (HttpURLConnection) uri(node, path).toURL().openConnection(Proxy.NO_PROXY);
     node.remote()
         .ifPresent(remote -> ((HttpsURLConnection) http).setSSLSocketFactory(remote.sockets()));
@@ -58,8 +61,16 @@ public final class NodeRoutes {
     return http;
   }
 
+  /** Fails also if another account has the port. At the admin port, TLS tells that. */
+  private static void requireListening(Place node) throws ConnectException {
+    if (node.remote().isEmpty() && !NodeAccounts.of(node).listenAt(node.http())) {
+      throw new ConnectException("no process of the node's account listens at " + address(node));
+    }
+  }
+
   /** A request for {@link #client}. */
-  public static HttpRequest.Builder request(Place node, String path) {
+  public static HttpRequest.Builder request(Place node, String path) throws ConnectException {
+    requireListening(node);
     return HttpRequest.newBuilder(uri(node, path)).header(CommandUser.HEADER, user(node));
   }
 

@@ -4,7 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.net.tls.Complaints;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.FileSystems;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +77,33 @@ public record AllowedAccounts(boolean all, Set<Long> uids) {
     Optional<String> refusal = refusalOfClient(local, remote);
     refusal.ifPresent(why -> log(port, why));
     return refusal.isEmpty();
+  }
+
+  /** Checks the server of a connection that this process has opened, and logs a refusal. */
+  public boolean trusts(SocketAddress local, SocketAddress remote, String port) {
+    if (all) {
+      return true;
+    }
+    Peer server = Peers.server(local, remote);
+    Optional<String> refusal = refusalOf(server);
+    if (refusal.isPresent() && !Peers.isGone(server) && COMPLAINTS.may("" + remote)) {
+      LoggerFactory.getLogger(AllowedAccounts.class)
+          .warn("nothing is sent to the {} port at {}: {}", port, remote, refusal.get());
+    }
+    return refusal.isEmpty();
+  }
+
+  /** For a client that cannot show its socket: whether one of them listens at 127.0.0.1 now. */
+  public boolean listenAt(int port) {
+    return all || refusalOf(Peers.listener(new InetSocketAddress(loopback(), port))).isEmpty();
+  }
+
+  private static InetAddress loopback() {
+    try {
+      return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException("four bytes are an address", e);
+    }
   }
 
   /** Logs that the port has turned somebody away, at most once a minute for each cause. */

@@ -50,6 +50,16 @@ public final class Peers {
     return onThisMachine(local, remote, Peers::findServer);
   }
 
+  static boolean isGone(Peer peer) {
+    return peer.equals(GONE);
+  }
+
+  /** The process that listens at an address of this machine. */
+  static Peer listener(InetSocketAddress at) {
+    return onThisMachine(
+        at, at, (own, same) -> find(own, new InetSocketAddress(own.getAddress(), 0)));
+  }
+
   private static Optional<TcpSocket> findClient(InetSocketAddress local, InetSocketAddress remote) {
     // A client may have written and reset, and left its port to another whom we have yet to accept.
     return find(remote, local)
