@@ -261,6 +261,15 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     }
   }
 
+  @Override
+  void writeChanges(Call<Void> call) {
+    if (reclaim != null) {
+      beginAfterReclaim(call);
+    } else {
+      writeBack.sync(call, cache.dirtyBytes() > 0);
+    }
+  }
+
   private void beginAfterReclaim(Call<Void> call) {
     whenUsable(call, () -> call.begin(this));
   }

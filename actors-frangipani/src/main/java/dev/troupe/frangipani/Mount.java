@@ -82,6 +82,11 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     flush(call);
   }
 
+  /** As a sync of everything, but it tells of no lost changes. */
+  void writeChanges(Call<Void> call) {
+    flush(call);
+  }
+
   /** A program closes a file. The call ends as {@code sync-close} says. */
   void onClose(OpenFile file, Call<Void> call) {
     call.succeed(null);

@@ -331,6 +331,11 @@ public final class Vfs {
         });
   }
 
+  /** Makes all changes durable, and leaves the news of lost ones for a program's sync. */
+  public VfsCall<Void> writeChanges() {
+    return call("changes", (mount, call) -> mount.whenUsable(call, () -> mount.writeChanges(call)));
+  }
+
   /** Ends when the workstation has the pages that programs have changed in their mappings. */
   public VfsCall<Void> takeChangedPages() {
     return call(

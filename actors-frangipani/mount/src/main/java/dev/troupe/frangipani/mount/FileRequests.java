@@ -20,7 +20,6 @@ final class FileRequests {
   private static final int O_WRONLY = 01;
   private static final int O_RDWR = 02;
   private static final int O_EXCL = 0200;
-  private static final int O_TRUNC = 01000;
   private static final int O_APPEND = 02000;
   private static final int O_DSYNC = 010000;
   private static final int FOPEN_DIRECT_IO = 1;
@@ -49,6 +48,10 @@ final class FileRequests {
       throw Errno.EBADF.at("handle " + handle, "it is not open");
     }
     return file;
+  }
+
+  boolean anyIsOpen() {
+    return !byHandle.isEmpty();
   }
 
   void create(Request in) {
@@ -126,11 +129,12 @@ final class FileRequests {
     replies.answer(in, vfs.sync(of(in.int64())));
   }
 
-  void syncFolder(Request in) {
+  void syncFolder(Request in, Runnable onSuccess) {
     OpenFile folder = of(in.int64());
     replies.answer(
         in,
-        Programs.of(in.thread()).map(by -> vfs.sync(folder, by)).orElseGet(() -> vfs.sync(folder)));
+        Programs.of(in.thread()).map(by -> vfs.sync(folder, by)).orElseGet(() -> vfs.sync(folder)),
+        (out, nothing) -> onSuccess.run());
   }
 
   void flush(Request in) {
@@ -152,7 +156,7 @@ final class FileRequests {
     if (has(bits, O_EXCL)) {
       flags.add(OpenFlag.CREATE_NEW);
     }
-    if (has(bits, O_TRUNC)) {
+    if (has(bits, Request.O_TRUNC)) {
       flags.add(OpenFlag.TRUNCATE);
     }
     return flags;

@@ -24,6 +24,8 @@ final class FuseDevice {
   private static final int ENODEV = 19;
   private static final int OPERATIONS_BYTES = 128;
   private static final int O_RDWR = 2;
+  private static final int O_CLOEXEC = 02000000;
+  private static final int O_PATH = 010000000;
   private static final int STDOUT = 1;
   private static final long FUSE_DEV_IOC_CLONE = 0x8004E500L;
 
@@ -103,6 +105,12 @@ final class FuseDevice {
       }
     }
     throw missing;
+  }
+
+  /** Keeps a mounted folder busy without opening it; the result ends that. */
+  static Runnable hold(Path folder) {
+    int held = LIBC.open(folder.toString(), O_PATH | O_CLOEXEC);
+    return () -> LIBC.close(held);
   }
 
   static Vfs.User user() {

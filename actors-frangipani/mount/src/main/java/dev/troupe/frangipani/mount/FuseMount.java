@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Serves a workstation's files in a local folder. Its process must never touch that folder: if it
+ * Serves a workstation's files in a local folder. Its process must never use that folder: if it
  * died during such a call, nobody would answer it.
  */
 public final class FuseMount {
@@ -34,6 +34,7 @@ public final class FuseMount {
   private final MountPoint point;
   private final FuseDevice device;
   private final Session session;
+  private final UnmountGuard unmounts;
   private final Consumer<String> log;
 
   /**
@@ -59,7 +60,9 @@ public final class FuseMount {
     }
     device = FuseDevice.mount(point.folder(), options);
     Notifier notifier = new Notifier(device, log);
-    session = new Session(client, user, device::write, notifier::send, log);
+    unmounts =
+        new UnmountGuard(() -> FuseDevice.hold(point.folder()), Daemons.pool("fuse-hold", 1));
+    session = new Session(client, user, device::write, notifier::send, unmounts, log);
   }
 
   /**
@@ -72,6 +75,10 @@ public final class FuseMount {
     try {
       while (!hasEnded(reading) && !stop.getAsBoolean()) {
         session.interruptWhere(Signals::isToldToEnd);
+        session.writeIfUnused();
+        if (unmounts.isHolding() && !isAttached()) {
+          unmounts.onWritten(unmounts.changes()); // a lazy unmount has not asked
+        }
         if (!client.isMounted()) {
           client.await(FrangipaniClient::status); // throws the reason
         }
@@ -107,8 +114,12 @@ public final class FuseMount {
     }
   }
 
+  private boolean isAttached() throws IOException {
+    return point.process().equals(Optional.of(ProcessHandle.current().pid()));
+  }
+
   private void leave() throws IOException {
-    if (point.process().equals(Optional.of(ProcessHandle.current().pid()))) {
+    if (isAttached()) {
       try {
         client.await(files -> session.takeChangedPages());
       } catch (FrangipaniException e) {

@@ -61,6 +61,27 @@ enum Opcode {
     return BY_NUMBER.getOrDefault(number, UNSUPPORTED);
   }
 
+  boolean isChange() {
+    return switch (this) {
+      case SETATTR,
+          SYMLINK,
+          MKNOD,
+          MKDIR,
+          UNLINK,
+          RMDIR,
+          RENAME,
+          RENAME2,
+          LINK,
+          WRITE,
+          SETXATTR,
+          REMOVEXATTR,
+          CREATE,
+          FALLOCATE ->
+          true;
+      default -> false;
+    };
+  }
+
   boolean hasReply() {
     return this != FORGET && this != BATCH_FORGET && this != INTERRUPT;
   }

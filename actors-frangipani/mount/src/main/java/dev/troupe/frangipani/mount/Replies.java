@@ -26,6 +26,7 @@ final class Replies {
   private record Pending(Request request, VfsCall<?> call) {}
 
   private final Consumer<ByteBuffer> kernel;
+  private final UnmountGuard unmounts;
   private final Consumer<String> log;
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final Map<Long, Integer> checksSinceSignal = new ConcurrentHashMap<>();
@@ -38,7 +39,8 @@ final class Replies {
   private String lastCause;
   private long lastCauseNanos;
 
-  Replies(Consumer<ByteBuffer> kernel, Consumer<String> log) {
+  Replies(Consumer<ByteBuffer> kernel, UnmountGuard unmounts, Consumer<String> log) {
+    this.unmounts = unmounts;
     this.kernel = kernel;
     this.log = log;
   }
@@ -131,7 +133,11 @@ final class Replies {
 
   void reply(Request request, int error, ByteBuffer message) {
     pending.remove(request.unique());
-    if (request.opcode().hasReply()) {
+    if (error == 0 && request.isChange() && !unmounts.holdsForChange()) {
+      ByteBuffer copy = ByteBuffer.allocate(message.position()).order(ByteOrder.nativeOrder());
+      copy.put(message.flip());
+      unmounts.holdThen(() -> send(request.unique(), 0, copy));
+    } else if (request.opcode().hasReply()) {
       send(request.unique(), error, message);
     }
   }

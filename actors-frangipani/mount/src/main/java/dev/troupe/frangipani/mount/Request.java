@@ -14,15 +14,31 @@ import java.nio.ByteBuffer;
  * @param thread the caller; 0 if it is in another namespace
  * @param body is valid only until the next message is read
  */
-record Request(Opcode opcode, long unique, long node, Vfs.User user, int thread, ByteBuffer body) {
+record Request(
+    Opcode opcode,
+    long unique,
+    long node,
+    Vfs.User user,
+    int thread,
+    boolean isChange,
+    ByteBuffer body) {
+  static final int O_TRUNC = 01000;
+  private static final int HEADER = 40;
+
   static Request parse(ByteBuffer message) {
     message.getInt(); // the length
+    Opcode opcode = Opcode.of(message.getInt());
+    boolean truncates =
+        opcode == Opcode.OPEN
+            && message.limit() >= HEADER + Integer.BYTES
+            && has(message.getInt(HEADER), O_TRUNC);
     return new Request(
-            Opcode.of(message.getInt()),
+            opcode,
             message.getLong(),
             message.getLong(),
             new Vfs.User(message.getInt(), message.getInt()),
             message.getInt(),
+            truncates || opcode.isChange(),
             message)
         .skip(4);
   }

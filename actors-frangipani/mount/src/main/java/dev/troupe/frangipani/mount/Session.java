@@ -7,6 +7,7 @@ import dev.troupe.frangipani.Vfs;
 import dev.troupe.frangipani.XattrCalls;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -21,6 +22,8 @@ final class Session {
   private final LockRequests locks;
   private final XattrRequests xattrs;
   private final HoleRequests holes;
+  private final UnmountGuard unmounts;
+  private final AtomicBoolean writing = new AtomicBoolean();
   private final boolean snapshot;
   private final Consumer<String> log;
 
@@ -33,8 +36,10 @@ final class Session {
       Vfs.User mounter,
       Consumer<ByteBuffer> kernel,
       Consumer<ByteBuffer> notifier,
+      UnmountGuard unmounts,
       Consumer<String> log) {
-    replies = new Replies(kernel, log);
+    replies = new Replies(kernel, unmounts, log);
+    this.unmounts = unmounts;
     this.log = log;
     Notifications notifications = new Notifications(kernel, notifier);
     vfs = new Vfs(client, notifications);
@@ -75,6 +80,50 @@ final class Session {
     return taken;
   }
 
+  /** Frees the folder for an unmount, once no program uses it and its changes are written. */
+  void writeIfUnused() {
+    long changes = unmounts.changes();
+    if (isOnlyBusyForChanges() && !writing.getAndSet(true)) {
+      vfs.writeChanges()
+          .start(
+              (nothing, failure) -> {
+                writing.set(false);
+                if (failure == null) {
+                  unmounts.onWritten(changes);
+                }
+              });
+    }
+  }
+
+  private boolean isOnlyBusyForChanges() {
+    return unmounts.isHolding() && !files.anyIsOpen();
+  }
+
+  /** Given an absolute path, umount(8) asks this first, and so finds the folder free. */
+  private void usage(Request request) {
+    if (!isOnlyBusyForChanges()) {
+      attributes.usage(request);
+      return;
+    }
+    long changes = unmounts.changes();
+    replies.start(
+        request,
+        vfs.writeChanges(),
+        (nothing, failure) -> {
+          if (failure == null) {
+            unmounts.onWritten(changes);
+            attributes.usage(request);
+          } else {
+            replies.fail(request, failure);
+          }
+        });
+  }
+
+  private void syncFolder(Request request) {
+    long changes = request.node() == Vfs.ROOT ? unmounts.changes() : 0;
+    files.syncFolder(request, () -> unmounts.onWritten(changes));
+  }
+
   private void dispatch(Request request) {
     switch (request.opcode()) {
       case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot, log));
@@ -92,7 +141,7 @@ final class Session {
       case READDIR -> names.list(request);
       case GETATTR -> attributes.get(request);
       case SETATTR -> attributes.set(request);
-      case STATFS -> attributes.usage(request);
+      case STATFS -> usage(request);
       case GETXATTR -> xattrs.get(request);
       case LISTXATTR -> xattrs.list(request);
       case SETXATTR -> xattrs.set(request);
@@ -104,7 +153,7 @@ final class Session {
       case READ -> reads.read(request);
       case WRITE -> files.write(request);
       case FSYNC -> files.sync(request);
-      case FSYNCDIR -> files.syncFolder(request);
+      case FSYNCDIR -> syncFolder(request);
       case FLUSH -> files.flush(request);
       case RELEASE, RELEASEDIR -> files.release(request);
       case GETLK -> locks.test(request);

@@ -35,7 +35,14 @@ final class FakeKernel {
   private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
   FakeKernel(FrangipaniClient client, Vfs.User mounter) {
-    session = new Session(client, mounter, this::onMessage, this::onNotified, complaints::add);
+    session =
+        new Session(
+            client,
+            mounter,
+            this::onMessage,
+            this::onNotified,
+            new UnmountGuard(() -> () -> {}, Runnable::run),
+            complaints::add);
   }
 
   private void onNotified(ByteBuffer message) {

@@ -70,6 +70,21 @@ class FsMountTest {
   }
 
   @Test
+  @Tag("slow")
+  void anUnmountThatSucceedsLeavesNothingToWrite() throws Exception {
+    try (JavaProcess a = mount("a")) {
+      a.awaitLine("mounted", LIMIT);
+      shell(
+          "echo 0 > a/f; sync a; echo kept > a/f; until fusermount3 -uq a; do :; done; kill -9 "
+              + a.pid());
+    }
+    // Past the locks of the killed mount, a snapshot has what is written.
+    fs(0, "snapshot", "create", "after");
+    fs(0, "get", "--snapshot=after", "/f", here + "/copy");
+    assertThat(here.resolve("copy")).hasContent("kept");
+  }
+
+  @Test
   @Tag("soak")
   void programsShareFilesAndEachWayToEndAMountKeepsThem() throws Exception {
     try (JavaProcess a = mount("a");
