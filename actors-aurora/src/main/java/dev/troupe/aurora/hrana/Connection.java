@@ -17,6 +17,7 @@ import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Users;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
@@ -65,6 +66,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Streams streams;
   private final BufferBudget.Share share;
   private final boolean admitted;
+  private final RestoreGate gate;
   private Future<?> deadline;
   private Matcher path;
   private boolean keepAlive;
@@ -89,6 +91,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     this.settings = settings;
     this.streams = streams;
     this.admitted = admitted;
+    gate = users.gate();
     login = new ClientLogin(users, AuroraNode.ROLE, settings.password(), channel);
     share = budget.open(channel.remoteAddress(), this::abort);
     closeUnlessInTime();
@@ -170,6 +173,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void begin(HttpRequest request) {
+    if (gate.isClosed(AuroraNode.ROLE)) {
+      throw new Refusal(SERVICE_UNAVAILABLE, "RESTORING", RestoreGate.WHY);
+    }
     if (!admitted) {
       throw new Refusal(
           SERVICE_UNAVAILABLE,

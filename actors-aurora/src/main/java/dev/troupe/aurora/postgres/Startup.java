@@ -2,8 +2,10 @@ package dev.troupe.aurora.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Verifier;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -91,6 +93,9 @@ final class Startup {
       wanted.put(
           it.group(1).toLowerCase(Locale.ROOT).replace('-', '_'),
           it.group(2).replaceAll("\\\\(.)", "$1"));
+    }
+    if (shared.users().gate().isClosed(AuroraNode.ROLE)) {
+      throw PgError.fatal("57P03", RestoreGate.WHY);
     }
     if (!admitted) {
       throw PgError.fatal(

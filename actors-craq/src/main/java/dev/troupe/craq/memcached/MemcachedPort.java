@@ -5,6 +5,7 @@ import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Users;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
@@ -56,7 +57,9 @@ public final class MemcachedPort implements AutoCloseable {
             users,
             port,
             (channel, admitted) -> {
-              if (admitted) {
+              if (users.gate().isClosed(CraqNode.ROLE)) {
+                ClientPort.refuse(channel, "SERVER_ERROR " + RestoreGate.WHY + "\r\n");
+              } else if (admitted) {
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
                 channel.pipeline().addLast(new Connection(craq, users, settings, stats, buffers));
               } else {

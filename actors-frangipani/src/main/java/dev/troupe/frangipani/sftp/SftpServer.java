@@ -8,6 +8,7 @@ import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.port.SecretFile;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.net.BindException;
@@ -210,6 +211,8 @@ public final class SftpServer implements AutoCloseable {
         || !users.areKnown()
         || !networks.admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
       socket.close();
+    } else if (users.gate().isClosed("frangipani")) {
+      refuse(socket, RestoreGate.WHY);
     } else if (!limit.enter()) {
       refuse(socket, "Too many sessions");
     } else {

@@ -91,7 +91,7 @@ public final class ZooKeeperPort implements AutoCloseable {
     sockets.bind(
         port,
         (client, admitted) -> {
-          if (admitted) {
+          if (admitted && !users.gate().isClosed(ZooKeeperMember.GROUP)) {
             secured.accept(client.pipeline());
             var login = new ClientLogin(users, ZooKeeperMember.GROUP, Optional.empty(), client);
             client.pipeline().addLast(new ClientSocket(shared, login));

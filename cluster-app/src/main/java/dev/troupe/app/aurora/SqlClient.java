@@ -35,7 +35,7 @@ public final class SqlClient {
   private final Screen screen;
 
   public SqlClient(KnownCluster cluster, Screen screen) {
-    this.service = ServiceClient.of(cluster.places(), AuroraNode.ROLE);
+    this.service = ServiceClient.ifOpen(cluster, AuroraNode.ROLE);
     this.screen = screen;
   }
 

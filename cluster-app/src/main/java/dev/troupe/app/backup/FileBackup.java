@@ -5,6 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.restore.RestoreRun;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -71,7 +72,7 @@ record FileBackup(
   }
 
   @Override
-  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+  public Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException {
     try (FileService live = connect(cluster)) {
       return new FileRestore(files, pieces, live, resume, screen).run();
     }

@@ -4,16 +4,24 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.frangipani.FrangipaniService;
+import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.RestoreMark.Source;
+import dev.troupe.app.restore.MarkClient;
+import dev.troupe.app.restore.RestoreRun;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.gfs.GfsException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** One run of {@code restore} from a folder. It checks everything before it writes anything. */
 public final class FolderRestore {
@@ -129,11 +137,18 @@ public final class FolderRestore {
   }
 
   /**
-   * With {@code resume}, data that are there stay. The store comes last, as it cannot resume.
+   * With {@code resume}, data that are there stay. The store comes last, as it begins anew.
    *
    * @param vouched the users to add even if they may have been removed
+   * @param arguments of this command, but for the generation
    */
-  public void into(LiveCluster cluster, boolean resume, Set<String> vouched) throws IOException {
+  public void into(
+      LiveCluster cluster,
+      boolean resume,
+      Set<String> vouched,
+      List<String> arguments,
+      Supplier<StoreClient> store)
+      throws IOException {
     List<Service> services = new ArrayList<>();
     for (Service service : sources.keySet()) {
       if (whole && !cluster.offers(service) && checked.get(service).files() == 0) {
@@ -145,29 +160,85 @@ public final class FolderRestore {
     boolean withUsers = services.remove(Service.USERS);
     services.sort(Comparator.comparing(Service::isStore));
     Optional<UserRestore> access = prepareUsers(cluster, new UserPlan.Wish(withUsers, vouched));
-    for (Service service : services) {
-      if (!resume || service.isStore()) {
-        explained(service, () -> data(service).requireFree(cluster.known()));
-      }
-    }
+    KnownCluster known = cluster.known().forRestore();
+    // The users alone change in one step.
+    RestoreRun run =
+        new RestoreRun(
+            services.isEmpty()
+                ? mark -> Optional.empty()
+                : isOfStoreAlone() ? MarkClient.ofStore(store) : MarkClient.of(known));
+    Source source = source(services, withUsers, arguments);
+    Set<String> closed = run.goesOn(source, resume) ? Set.of() : toClose(services, known, resume);
     // The users come first, so that no data are ever open to all.
     try (UserRestore begun = access.orElse(null)) {
-      if (begun != null) {
-        begun.begin();
-      }
-      if (withUsers) {
-        report(Service.USERS, checked.get(Service.USERS));
-      }
-      if (cluster.roles().contains(FrangipaniService.NAME)) {
-        hostKeys.ifPresent(keys -> keys.restore(cluster, outcome));
-      }
-      for (Service service : services) {
-        explained(service, () -> report(service, data(service).restore(cluster.known(), resume)));
+      run.carryOut(
+          source,
+          closed,
+          () -> {
+            if (begun != null) {
+              begun.begin();
+            }
+            if (withUsers) {
+              report(Service.USERS, checked.get(Service.USERS));
+            }
+            if (cluster.roles().contains(FrangipaniService.NAME)) {
+              hostKeys.ifPresent(keys -> keys.restore(cluster, outcome));
+            }
+            for (Service service : services) {
+              explained(
+                  service,
+                  () -> {
+                    Report report = data(service).restore(known, resume, run);
+                    if (!service.isStore()) {
+                      report(service, report);
+                    }
+                  });
+            }
+            if (whole) {
+              folder.addSuccessor(cluster);
+            }
+          });
+      // Its report counts the keys, for which the store must be open.
+      services.stream().filter(Service::isStore).forEach(it -> report(it, checked.get(it)));
+    }
+  }
+
+  /** The users are no part of its id, since a resumed restore takes the newest backup of them. */
+  private Source source(List<Service> services, boolean withUsers, List<String> arguments) {
+    StringJoiner id =
+        new StringJoiner("\n").add(selection.path()).add(selection.to()).add("" + withUsers);
+    Set<String> roles = new HashSet<>(withUsers ? Set.of(Service.USERS.role()) : Set.of());
+    Set<Integer> numbers = new HashSet<>();
+    for (Service service : services) {
+      Report part = checked.get(service);
+      id.add(service + " " + part.taken() + " " + part.files() + " " + part.bytes());
+      roles.add(service.role());
+      numbers.add(sources.get(service).number());
+    }
+    List<String> all = new ArrayList<>(arguments);
+    if (numbers.size() == 1) { // the folder may get a newer one meanwhile
+      all.add("--generation=" + numbers.iterator().next());
+    }
+    return new Source(id.toString(), all, roles);
+  }
+
+  /** A service stays open while it gets nothing, one path, or what its live data lack. */
+  private Set<String> toClose(List<Service> services, KnownCluster cluster, boolean resume)
+      throws IOException {
+    Set<String> free = new HashSet<>();
+    for (Service service : services) {
+      try {
+        explained(service, () -> data(service).requireFree(cluster));
+        if (service.isStore() || checked.get(service).files() > 0) {
+          free.add(service.role());
+        }
+      } catch (CommandFailure inUse) {
+        if (!resume || service.isStore() || inUse.exitCode() != ExitCode.FAILED) {
+          throw inUse;
+        }
       }
     }
-    if (whole) {
-      folder.addSuccessor(cluster);
-    }
+    return selection.isAll() ? free : Set.of();
   }
 
   /** A restore of other services adds no user, but ends the access that was withdrawn. */
@@ -193,11 +264,7 @@ public final class FolderRestore {
     return (ServiceBackup.Data) part(service);
   }
 
-  private interface Work {
-    void run() throws IOException;
-  }
-
-  private static void explained(Service service, Work work) throws IOException {
+  private static void explained(Service service, RestoreRun.Work work) throws IOException {
     try {
       work.run();
     } catch (GfsException | FrangipaniException e) {

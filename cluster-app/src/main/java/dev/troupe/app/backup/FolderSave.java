@@ -6,6 +6,7 @@ import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
 import dev.troupe.app.migration.FlatBackup;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
 import java.io.IOException;
@@ -152,6 +153,15 @@ public final class FolderSave {
   }
 
   private void save(Service service, Path draft) throws IOException {
+    RestoreMark restore = cluster.restore();
+    if (restore.source().services().contains(service.role())) {
+      // A part of a backup must not become the newest backup.
+      if (restore.closed().contains(service.role()) || service.equals(Service.USERS)) {
+        fail(service, "not saved. " + restore.advice());
+        return;
+      }
+      outcome.failed(service.toString(), "saved as it is. " + restore.advice());
+    }
     try {
       if (service.hasPieces()) {
         FlatBackup.lockOut(service.fileIn(generations.top()));

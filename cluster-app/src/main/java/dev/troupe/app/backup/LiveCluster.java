@@ -3,8 +3,10 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.local.VoterFolder;
 import dev.troupe.app.spec.ServiceSpec;
@@ -29,7 +31,11 @@ import java.util.TreeSet;
  * @param silent the names of the other nodes
  */
 public record LiveCluster(
-    KnownCluster known, Set<VoterFolder> voters, Set<String> roles, List<String> silent) {
+    KnownCluster known,
+    Set<VoterFolder> voters,
+    Set<String> roles,
+    List<String> silent,
+    RestoreMark restore) {
 
   /** Ends the command if no node answers. */
   public static LiveCluster ask(KnownCluster known) {
@@ -61,13 +67,14 @@ public record LiveCluster(
               + " answers; start the nodes, or name another cluster with --data or --config");
     }
 
-    return new LiveCluster(known, voters, roles, silent);
+    return new LiveCluster(known, voters, roles, silent, new ClusterView(nodes).restore());
   }
 
   /** One of which the command knows only the address of a Redis port. */
   public static LiveCluster ofRemoteStore() {
     KnownCluster nowhere = new KnownCluster(Path.of(""), List.of(), Optional.empty());
-    return new LiveCluster(nowhere, Set.of(), new TreeSet<>(Set.of(StoreNode.ROLE)), List.of());
+    return new LiveCluster(
+        nowhere, Set.of(), new TreeSet<>(Set.of(StoreNode.ROLE)), List.of(), RestoreMark.NONE);
   }
 
   List<String> ids() {

@@ -6,6 +6,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.restore.RestoreRun;
 import dev.troupe.raft.kv.BackupFile;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -44,14 +46,30 @@ public final class Restore {
         read(part -> neededBytes += part.item().deadline() > now ? part.storedBytes() : 0);
   }
 
+  /** Tells this backup from others. */
+  public String id() throws IOException {
+    return header.timeMillis() + " " + header.keys() + " " + file.size();
+  }
+
   /** What the backup holds. */
   public Header header() {
     return header;
   }
 
+  /** Begins anew after an earlier run, which may have left half of a collection. */
+  public void into(Supplier<StoreClient> clients, RestoreRun run) throws IOException {
+    try (StoreClient store = clients.get().named(run.pass())) {
+      if (run.ownsKeys()) {
+        store.write("FLUSHALL");
+      }
+      requireFit(store);
+      run.takeKeys();
+      write(store);
+    }
+  }
+
   /** Writes all keys; the store itself drops those whose deadline has passed. */
-  public void into(StoreClient store) {
-    requireFit(store);
+  private void write(StoreClient store) {
     RestoreBatch batch = new RestoreBatch(store, keys -> Backup.show(screen, keys, header));
     try {
       read(batch::add);
@@ -59,7 +77,7 @@ public final class Restore {
     } catch (CommandFailure | IOException e) {
       throw new CommandFailure(
           e instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILED,
-          "%s%nThe restore ended after %s of %s keys. Empty the store (FLUSHALL) before the next one."
+          "%s%nThe restore ended after %s of %s keys."
               .formatted(e.getMessage(), batch.written(), header.keys()),
           e);
     } finally {

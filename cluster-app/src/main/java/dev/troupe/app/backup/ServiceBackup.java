@@ -2,6 +2,7 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.restore.RestoreRun;
 import java.io.IOException;
 
 /**
@@ -29,6 +30,6 @@ public interface ServiceBackup {
     /** Throws a {@link CommandFailure} if a restore would meet data that are there. */
     void requireFree(KnownCluster cluster) throws IOException;
 
-    Report restore(KnownCluster cluster, boolean resume) throws IOException;
+    Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException;
   }
 }

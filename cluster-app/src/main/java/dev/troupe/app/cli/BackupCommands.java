@@ -14,11 +14,15 @@ import dev.troupe.app.backup.Selection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.RestoreMark.Source;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.StoreOptions;
+import dev.troupe.app.restore.MarkClient;
+import dev.troupe.app.restore.RestoreRun;
 import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.raft.kv.BackupFile.Header;
+import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -69,7 +73,10 @@ final class BackupCommands {
   abstract static class Base extends BaseCommand {
     @Mixin StoreOptions options;
 
-    @Parameters(paramLabel = "FILE", description = "The backup: a file of the store, or a folder.")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "The backup: a file of the store, or a folder.")
     Path file;
 
     @Option(
@@ -107,7 +114,7 @@ final class BackupCommands {
     /** Before the work, which may be interrupted, or may end the command's own login. */
     void audit(Action action, Map<String, Object> more) {
       Map<String, Object> details = new TreeMap<>(more);
-      details.put("file", file.toAbsolutePath().normalize().toString());
+      details.put("file", file == null ? "" : file.toAbsolutePath().normalize().toString());
       details.put("only", only.stream().map(Service::role).toList());
       details.put(AuditEvent.OUTCOME, AuditEvent.BEGUN);
       new AuditClient(options::localCluster).report(action, details, err());
@@ -146,10 +153,9 @@ final class BackupCommands {
       }
     }
 
-    void restore(Path name, Restore restore) {
-      try (StoreClient store = options.client()) {
-        restore.into(store);
-        report(name, restore.header(), restored(store));
+    void requireFile() {
+      if (file == null) {
+        throw CommandFailure.usage("name the backup: FILE is missing");
       }
     }
 
@@ -216,6 +222,7 @@ final class BackupCommands {
 
     @Override
     void work() throws IOException {
+      requireFile();
       boolean toFolder = all || !only.isEmpty();
       if (Stream.of(toFolder || force, list, verify, delete != null).filter(given -> given).count()
           > 1) {
@@ -267,8 +274,16 @@ final class BackupCommands {
     @Option(names = "--check", description = "Only check the backup; needs no cluster.")
     boolean check;
 
-    @Option(names = "--resume", description = "Keep the files that are there, and add the others.")
+    @Option(
+        names = "--resume",
+        description =
+            "Finish a restore that broke off. Without one, keep the files that are there, and add the others.")
     private boolean resume;
+
+    @Option(
+        names = "--abandon",
+        description = "Give an unfinished restore up, and let clients use what it has written.")
+    private boolean abandon;
 
     @Option(
         names = "--generation",
@@ -295,22 +310,32 @@ final class BackupCommands {
 
     @Override
     void work() throws IOException {
+      if (abandon) {
+        abandon();
+        return;
+      }
+      requireFile();
       Selection selection = new Selection(path, to == null ? path : to);
       if (!check) {
         audit(Action.RESTORE, Map.of("path", path, "to", to == null ? path : to));
       }
       if (Files.isDirectory(file)) {
         new FolderBackups(this, progress())
-            .load(Optional.ofNullable(generation), selection, check, resume, Set.copyOf(addUsers));
+            .load(
+                Optional.ofNullable(generation),
+                selection,
+                check,
+                resume,
+                Set.copyOf(addUsers),
+                arguments());
         return;
       }
-      if (resume
-          || !addUsers.isEmpty()
+      if (!addUsers.isEmpty()
           || !only.isEmpty()
           || generation != null
           || !selection.equals(Selection.ALL)) {
         throw CommandFailure.usage(
-            "--add-users, --generation, --path, --only and --resume need the folder of a backup, not "
+            "--add-users, --generation, --path and --only need the folder of a backup, not "
                 + file);
       }
       try (FileChannel channel = FileChannel.open(regularFile())) {
@@ -318,9 +343,51 @@ final class BackupCommands {
         if (check) {
           report(file, restore.header(), "undamaged");
         } else {
-          restore(file, restore);
+          restore(restore);
         }
       }
+    }
+
+    private void restore(Restore keys) throws IOException {
+      RestoreRun run = new RestoreRun(MarkClient.ofStore(options::client));
+      Set<String> store = Set.of(StoreNode.ROLE);
+      Source source = new Source(keys.id(), arguments(), store);
+      try (StoreClient client = options.client()) {
+        if (!run.goesOn(source, resume)) {
+          keys.requireFit(client);
+        }
+      }
+      run.carryOut(source, store, () -> keys.into(options::client, run));
+      try (StoreClient client = options.client()) {
+        report(file, keys.header(), restored(client));
+      }
+    }
+
+    private List<String> arguments() {
+      List<String> all = new ArrayList<>(List.of(file.toAbsolutePath().normalize().toString()));
+      only.forEach(service -> all.add("--only=" + service.role()));
+      addUsers.forEach(name -> all.add("--add-users=" + name));
+      if (!path.equals("/")) {
+        all.addAll(List.of("--path=" + path, "--to=" + (to == null ? path : to)));
+      }
+      return all;
+    }
+
+    private void abandon() throws IOException {
+      if (file != null || resume || check) {
+        throw CommandFailure.usage("--abandon takes no FILE, --resume or --check");
+      }
+      audit(Action.RESTORE, Map.of("abandon", true));
+      boolean ofStore =
+          options.isRemote() || (!only.isEmpty() && only.stream().allMatch(Service::isStore));
+      String services =
+          new RestoreRun(
+                  ofStore
+                      ? MarkClient.ofStore(options::client)
+                      : MarkClient.of(options.localCluster()))
+              .abandon();
+      result.put("abandoned", services);
+      say("the restore is given up; %s may have only a part of the backup", services);
     }
   }
 }

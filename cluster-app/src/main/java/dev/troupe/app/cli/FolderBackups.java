@@ -54,7 +54,8 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
       Selection selection,
       boolean checkOnly,
       boolean resume,
-      Set<String> vouched)
+      Set<String> vouched,
+      List<String> arguments)
       throws IOException {
     try (BackupFolder folder = BackupFolder.toRead(command.file, clients())) {
       Printer printer =
@@ -69,7 +70,9 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
                 ? LiveCluster.ofRemoteStore()
                 : liveCluster(chosen().isEmpty() && !restore.isOfStoreAlone()),
             resume,
-            vouched);
+            vouched,
+            arguments,
+            command.options::client);
       }
     }
   }

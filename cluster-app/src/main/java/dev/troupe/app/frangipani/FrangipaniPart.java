@@ -58,7 +58,10 @@ final class FrangipaniPart implements NodeService.Running {
     hostKeys.keepUpToDate(sftp.hostKeys());
     keyRoutes = new HostKeyRoutes(node, hostKeys, sftp.hostKeys());
     commands =
-        new FsSocket(node.settings(), () -> frangipani.mountAnother(FsSocket.settings(config)));
+        new FsSocket(
+            node.settings(),
+            () -> frangipani.mountAnother(FsSocket.settings(config)),
+            () -> Users.get(node.system()).gate().isClosed(FrangipaniService.NAME));
   }
 
   private FrangipaniFileSystem files() {

@@ -11,6 +11,7 @@ import dev.troupe.app.socket.SocketClient;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.restore.RestoreGate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.util.ByteString;
@@ -61,14 +63,17 @@ final class FsSocket implements FsReads, AutoCloseable {
 
   private volatile CompletableFuture<Void> unmounted = CompletableFuture.completedFuture(null);
 
-  FsSocket(NodeSettings node, Supplier<FrangipaniClient> mount) {
+  FsSocket(NodeSettings node, Supplier<FrangipaniClient> mount, BooleanSupplier isClosed) {
     this.mount = mount;
     this.socket =
         NodeSocket.open(
             path(node.data(), node.name(), node.httpPort()),
             MOST_CONNECTIONS,
             FsReads.class,
-            call -> (CompletionStage<?>) call.on(this));
+            call ->
+                isClosed.getAsBoolean()
+                    ? CompletableFuture.failedFuture(new IOException(RestoreGate.WHY))
+                    : (CompletionStage<?>) call.on(this));
   }
 
   /** The least cache, as it lives for moments; and no call outlasts its command's patience. */

@@ -7,7 +7,9 @@ import dev.troupe.app.node.http.LongCalls;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.net.audit.Origin;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,9 @@ public final class Gateway implements AutoCloseable {
             .orElseThrow(
                 () -> new IllegalArgumentException("this needs a user, and the cluster has none"));
     ByteString body = ByteString.fromArrayUnsafe(call.body().readNBytes(MOST_BYTES + 1));
+    if (Users.get(system).gate().isClosed("gfs")) { // jobs use its files, too
+      throw new IOException(RestoreGate.WHY);
+    }
     int end = body.indexOf((byte) '\n', 0);
     if (body.size() > MOST_BYTES || end < 0) {
       throw new IllegalArgumentException("a call is a line of JSON and its bytes, of up to 8 MiB");

@@ -24,6 +24,7 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.Address;
 import dev.troupe.net.audit.Audit;
+import dev.troupe.net.users.Users;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +96,12 @@ public final class GfsService implements NodeService {
     RetiringNodes retiring = RetiringNodes.of(node.system());
     gfs.onMasterStatus(now -> retiring.set(now.retiring().stream().map(Retirement::node).toList()));
     ClusterNode.get(node.system())
-        .atStop(GfsSocket.open(node.settings(), gfs, Audit.get(node.system())));
+        .atStop(
+            GfsSocket.open(
+                node.settings(),
+                gfs,
+                Audit.get(node.system()),
+                () -> Users.get(node.system()).gate().isClosed(NAME)));
     return new GfsPart(node, gfs, WebHdfsPort.open(node, gfs));
   }
 

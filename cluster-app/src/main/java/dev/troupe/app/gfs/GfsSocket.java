@@ -8,10 +8,12 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.SharedName;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.Origin;
+import dev.troupe.net.restore.RestoreGate;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -52,12 +54,16 @@ final class GfsSocket {
     return CHANGES.contains(call.method().getName());
   }
 
-  static NodeSocket open(NodeSettings node, GfsNode gfs, Audit audit) {
+  /** A command that is turned away learns the cause on its way to the data lane. */
+  static NodeSocket open(NodeSettings node, GfsNode gfs, Audit audit, BooleanSupplier isClosed) {
     return NodeSocket.open(
         path(node.data(), node.name(), node.httpPort()),
         MOST_CONNECTIONS,
         Gfs.class,
-        call -> serve(call, gfs, audit));
+        call ->
+            isClosed.getAsBoolean()
+                ? CompletableFuture.failedFuture(new IllegalStateException(RestoreGate.WHY))
+                : serve(call, gfs, audit));
   }
 
   private static CompletionStage<?> serve(Call call, GfsNode gfs, Audit audit) {

@@ -49,6 +49,7 @@ public final class StoreClient implements AutoCloseable {
   private boolean connectionHasSession;
   private Optional<JedisDataException> refusal = Optional.empty();
   private boolean somebodyIsThere;
+  private Optional<String> name = Optional.empty();
 
   /** Nodes whose certificate was refused, and why. */
   private final Map<Endpoint, String> untrusted = new LinkedHashMap<>();
@@ -80,6 +81,12 @@ public final class StoreClient implements AutoCloseable {
     this.nodes = List.copyOf(nodes);
     this.passwords = passwords;
     this.limit = limit;
+  }
+
+  /** Names its connections. It must come before the first command. */
+  public StoreClient named(Optional<String> name) {
+    this.name = name;
+    return this;
   }
 
   /** A command that changes nothing. */
@@ -178,6 +185,10 @@ public final class StoreClient implements AutoCloseable {
               connectLimit,
               shorter(left, REPLY_LIMIT));
       somebodyIsThere = true;
+      if (name.isPresent()) {
+        connection.send(raw("CLIENT", "SETNAME", name.get()));
+        connection.reply();
+      }
     }
     if (write && !connectionHasSession) {
       connection.openSession(session, WINDOW, sessionUsed);

@@ -9,6 +9,7 @@ import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.migration.UserFiles;
 import dev.troupe.app.node.formation.ClusterFormation;
 import dev.troupe.app.node.health.RaftWatcher;
+import dev.troupe.app.node.health.RestoreKeeper;
 import dev.troupe.app.node.http.NodeHttp;
 import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.services.RunningNode;
@@ -65,6 +66,7 @@ public final class NodeSystem {
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
       AuditLog.start(system, settings.name(), settings.data(), auditSettings(config));
       var users = ClusterUsers.start(system, new UserPeers(system, settings), settings.data());
+      RestoreKeeper.of(system).start(settings.data(), new UserPeers(system, settings)::voters);
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());
       services = factory.start(system, settings);

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.node.health.RestoreKeeper;
 import dev.troupe.app.node.health.StatusExchange;
 import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.kryo.KryoModule;
@@ -23,5 +24,6 @@ final class StatusKryo implements KryoModule {
     table.add(971, StatusExchange.Told.class);
     table.add(972, NonVoterList.Entry.class);
     table.add(973, NonVoterList.Entries.class);
+    table.add(974, RestoreKeeper.Keep.class);
   }
 }

@@ -78,6 +78,11 @@ public final class ClusterView {
     return a.path("term").asLong() >= b.path("term").asLong() ? a : b;
   }
 
+  /** The newest mark that a node has told. */
+  public RestoreMark restore() {
+    return nodes.stream().map(NodeView::restore).reduce(RestoreMark.NONE, RestoreMark::orNewer);
+  }
+
   /** All nodes, in the order in which they were asked. */
   public List<NodeView> nodes() {
     return nodes;
@@ -196,6 +201,7 @@ public final class ClusterView {
         nodes.stream()
                 .allMatch(
                     node -> node.reachable() && node.problems().isEmpty() && !node.isDegraded())
+            && restore().hasEnded()
             && groups.stream().allMatch(this::isLed);
     return well ? ExitCode.OK : ExitCode.DEGRADED;
   }
@@ -218,6 +224,9 @@ public final class ClusterView {
     ArrayNode list = json.putArray("nodes");
     nodes.forEach(node -> list.add(json(node)));
     version().ifPresent(version -> json.set(VERSION, version));
+    if (!restore().hasEnded()) {
+      json.put("unfinishedRestore", restore().advice());
+    }
     return json;
   }
 

@@ -13,13 +13,34 @@ import java.util.Optional;
  *     whom they named
  * @param elsewhere other nodes of it, as a node's file lists them
  * @param passwordFile file with the password of the Redis ports, if that is known
+ * @param restores whether the command may use the services that a restore has closed
  */
 public record KnownCluster(
-    Path data, List<Place> places, List<Place> elsewhere, Optional<Path> passwordFile) {
+    Path data,
+    List<Place> places,
+    List<Place> elsewhere,
+    Optional<Path> passwordFile,
+    boolean restores) {
+
+  public KnownCluster(
+      Path data, List<Place> places, List<Place> elsewhere, Optional<Path> passwordFile) {
+    this(data, places, elsewhere, passwordFile, false);
+  }
 
   /** One of which no other nodes are known. */
   public KnownCluster(Path data, List<Place> places, Optional<Path> passwordFile) {
     this(data, places, List.of(), passwordFile);
+  }
+
+  public KnownCluster forRestore() {
+    return new KnownCluster(data, places, elsewhere, passwordFile, true);
+  }
+
+  /** Ends the command if this node's mark keeps it from the service. */
+  public void requireOpen(String role, RestoreMark mark) {
+    if (!restores) {
+      mark.requireOpen(role);
+    }
   }
 
   /** Present if the command reaches the places from another machine. */

@@ -118,6 +118,11 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return groups;
   }
 
+  /** How far it knows the last restore to have come. */
+  public RestoreMark restore() {
+    return status.map(RestoreMark::in).orElse(RestoreMark.NONE);
+  }
+
   /** Its build; unknown if it does not answer. */
   BuildInfo build() {
     return BuildInfo.ofJson(status.orElse(MissingNode.getInstance()).path("build"));

@@ -37,6 +37,9 @@ public final class Problems {
       problems.addNodesWithoutTheirVote();
       problems.addLeaderlessGroups();
       problems.addServices();
+      if (!view.restore().hasEnded()) {
+        problems.all.add(view.restore().advice());
+      }
     }
     return List.copyOf(problems.all);
   }
@@ -113,7 +116,9 @@ public final class Problems {
       for (var service : node.services().properties()) {
         JsonNode status = service.getValue();
         boolean ready = status.path("ready").asBoolean();
-        if (ready ? status.has("damage") : !explained.contains(name)) {
+        boolean isTold =
+            !view.restore().hasEnded() && status.path("damage").asText().equals(RestoreMark.DAMAGE);
+        if (ready ? status.has("damage") && !isTold : !explained.contains(name)) {
           String what =
               ready
                   ? "is degraded: " + status.path("damage").asText()

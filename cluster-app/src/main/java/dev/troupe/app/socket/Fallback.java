@@ -2,6 +2,7 @@ package dev.troupe.app.socket;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.app.ops.Waits;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public final class Fallback<T> {
           connection = connect.get();
         } catch (CommandFailure e) {
           if (e.exitCode() == ExitCode.USAGE
+              || e.getCause() instanceof RestoreMark.Closed
               || System.nanoTime() - deadline > 0
               || !Waits.pause(PAUSE)) {
             throw e;

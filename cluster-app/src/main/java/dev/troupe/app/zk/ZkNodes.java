@@ -34,6 +34,7 @@ public final class ZkNodes {
       throw new CommandFailure(
           ExitCode.DEGRADED, "no node that answers has the role " + ZooKeeperService.NAME);
     }
+    playing.forEach(node -> cluster.requireOpen(ZooKeeperService.NAME, node.restore()));
     List<NodeView> ready =
         playing.stream().filter(node -> service(node).path("ready").asBoolean()).toList();
     nodes = ready.isEmpty() ? playing : ready;

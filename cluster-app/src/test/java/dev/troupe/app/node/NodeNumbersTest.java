@@ -26,6 +26,7 @@ class NodeNumbersTest {
             "971 node.health.StatusExchange$Told",
             "972 node.membership.NonVoterList$Entry",
             "973 node.membership.NonVoterList$Entries",
+            "974 node.health.RestoreKeeper$Keep",
             "975 gfs.LostChunks",
             "74975 audit.AuditLog$Read",
             "74976 audit.AuditLog$Page",

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import static dev.troupe.app.kv.StoreConnection.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.kv.Endpoint;
@@ -80,9 +81,13 @@ class OneNodeTest {
   }
 
   private static String troupe(int status, String command, Path file, String which) {
+    return run(status, command, file.toString(), which, "--timeout=60");
+  }
+
+  private static String run(int status, String... words) {
     StringWriter said = new StringWriter();
     PrintWriter both = new PrintWriter(said, true);
-    int ended = MainInThisJvm.run(both, both, command, file.toString(), which, "--timeout=60");
+    int ended = MainInThisJvm.run(both, both, words);
     assertThat(ended).as("%s", said).isEqualTo(status);
     return said.toString();
   }
@@ -122,6 +127,7 @@ class OneNodeTest {
       assertThat(troupe(1, "restore", ofOneKey(3 << 20, Long.MAX_VALUE)))
           .contains("troupe.kv.max-bytes");
       assertThat(troupe(0, "restore", ofOneKey(1, 5))).contains("the store has 0 now");
+      aFailedRestoreClosesTheStoreUntilItIsGivenUp(store, file);
 
       troupe(0, "restore", file);
       assertThat(store.read("KEYS", "*")).usingRecursiveComparison().isEqualTo(keys);
@@ -174,6 +180,27 @@ class OneNodeTest {
       assertThat(state.get()).isEqualTo(before);
       store.write("FLUSHALL");
     }
+  }
+
+  private static void aFailedRestoreClosesTheStoreUntilItIsGivenUp(StoreClient store, Path other)
+      throws IOException {
+    String config = "--config=" + place().configFile();
+    Path tooLong = ofOneKey(1_500_000, Long.MAX_VALUE);
+    String resume = "`troupe restore " + tooLong + " --resume`";
+    assertThat(troupe(1, "restore", tooLong)).contains("max-value-bytes", resume);
+    assertThatThrownBy(() -> store.read("GET", "lock")).hasMessageStartingWith("LOADING");
+    assertThatThrownBy(() -> store.write("SET", "a", "b")).hasMessageStartingWith("LOADING");
+    assertThat(run(3, "status", config)).contains(resume);
+    assertThat(troupe(1, "backup", folder.resolve("part"))).contains("has not ended");
+    assertThat(run(1, "backup", "" + folder.resolve("parts"), "--only=store", config))
+        .contains(resume);
+    assertThat(troupe(1, "restore", tooLong)).contains("nothing was written", resume);
+    assertThat(run(1, "restore", "" + other, "--resume", config)).contains("another backup");
+    assertThat(run(1, "restore", "" + tooLong, "--resume", config)).contains("max-value-bytes");
+
+    assertThat(run(0, "restore", "--abandon", config)).contains("store may have only a part");
+    assertThat(store.read("DBSIZE")).isEqualTo(0L);
+    assertThat(run(1, "restore", "--abandon", config)).contains("no unfinished restore");
   }
 
   private static Path ofOneKey(int valueBytes, long deadline) throws IOException {

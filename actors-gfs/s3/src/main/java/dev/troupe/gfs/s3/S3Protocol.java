@@ -120,6 +120,11 @@ final class S3Protocol implements HttpProtocol {
   }
 
   @Override
+  public String role() {
+    return "gfs";
+  }
+
+  @Override
   public boolean authenticates() {
     return users.areRequired();
   }

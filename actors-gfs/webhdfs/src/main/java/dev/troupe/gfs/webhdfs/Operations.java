@@ -61,6 +61,11 @@ final class Operations implements HttpProtocol {
   }
 
   @Override
+  public String role() {
+    return "gfs";
+  }
+
+  @Override
   public boolean authenticates() {
     return settings.authenticates();
   }

@@ -11,6 +11,7 @@ import dev.troupe.app.backup.Report;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.backup.ServiceBackup;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.restore.RestoreRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -61,7 +62,7 @@ record DatabaseBackup(Path file, Selection selection, Clients clients)
 
   /** An import is whole or absent, so a database with tables leaves nothing to resume. */
   @Override
-  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+  public Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException {
     Report report = check();
     SqlClient client = new SqlClient(cluster, clients.screen());
     if (resume && hasTables(client)) {

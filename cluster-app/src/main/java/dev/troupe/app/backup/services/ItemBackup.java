@@ -17,6 +17,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Waits;
 import dev.troupe.app.ops.client.NodeRoutes;
 import dev.troupe.app.ops.client.RouteSecret;
+import dev.troupe.app.restore.RestoreRun;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -111,7 +112,7 @@ final class ItemBackup implements ServiceBackup.Data {
 
   /** A key that has an item keeps it. */
   @Override
-  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+  public Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException {
     Place node = ChainsClient.node(cluster.places());
     HttpClient http = NodeRoutes.client(node);
     Instant taken =

@@ -11,6 +11,7 @@ import dev.troupe.app.backup.Selection;
 import dev.troupe.app.backup.ServiceBackup;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.restore.RestoreRun;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -47,11 +48,10 @@ record KeyBackup(Path file, Selection selection, Clients clients) implements Ser
   }
 
   @Override
-  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
-    try (FileChannel channel = FileChannel.open(file);
-        StoreClient store = clients.store().get()) {
+  public Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
       Restore keys = new Restore(channel, clients.screen());
-      keys.into(store);
+      keys.into(clients.store(), run);
       return report(keys.header());
     }
   }

@@ -8,6 +8,7 @@ import dev.troupe.app.backup.Report;
 import dev.troupe.app.backup.Selection;
 import dev.troupe.app.backup.ServiceBackup;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.restore.RestoreRun;
 import dev.troupe.app.zk.Draft;
 import dev.troupe.app.zk.ZkAdmin;
 import dev.troupe.app.zk.ZkNodes;
@@ -67,7 +68,7 @@ record TreeBackup(Path file, Selection selection, Clients clients) implements Se
   }
 
   @Override
-  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+  public Report restore(KnownCluster cluster, boolean resume, RestoreRun run) throws IOException {
     ZkAdmin admin = admin(cluster);
     Set<String> live = livePaths(admin);
     try (Draft draft = Draft.temporary()) {

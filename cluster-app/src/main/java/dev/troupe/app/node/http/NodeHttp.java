@@ -20,6 +20,7 @@ import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.Problems;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.app.ops.client.LastBackup;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.cluster.PortBinding;
@@ -105,6 +106,7 @@ public final class NodeHttp {
     this.routes.put("/users", new UserRoutes(node, others, users).route());
     this.routes.put("/" + AuditLog.NAME, new AuditRoutes(node, others).route());
     this.routes.put("/" + LastBackup.NAME, BackupRoutes.of(node));
+    this.routes.put("/" + RestoreMark.FIELD, new RestoreRoutes(node, others).route());
     this.members =
         new MembersHttp(
             node.system(),

@@ -10,10 +10,12 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.health.DiskReport;
 import dev.troupe.app.node.health.LastChanges;
+import dev.troupe.app.node.health.RestoreKeeper;
 import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.app.ops.local.VoterFolder;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.cluster.Directory;
@@ -61,6 +63,7 @@ public final class StatusJson {
     // Nodes and commands of cluster version 6 demand these three.
     List.of("withdrawals", "user-ids", AuditLog.NAME).forEach(flag -> json.put(flag, true));
     json.set("cluster", cluster(node));
+    json.set(RestoreMark.FIELD, RestoreKeeper.of(node.system()).mark().json());
     if (settings.votes()) {
       VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));
       ObjectNode others = json.putObject(ClusterView.NON_VOTERS);

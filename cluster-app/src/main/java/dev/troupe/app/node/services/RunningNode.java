@@ -4,6 +4,8 @@ import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.health.LastChanges;
+import dev.troupe.app.node.health.RestoreKeeper;
+import dev.troupe.app.ops.RestoreMark;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,7 +28,17 @@ public record RunningNode(
 
   /** How this node stands, its members of groups and its services. */
   public CompletionStage<NodeStatus> status() {
-    return services.stand(settings.statusLimit());
+    return services.stand(settings.statusLimit()).thenApply(this::withRestore);
+  }
+
+  /** The services stay ready, so that {@code up} succeeds and the restore can go on. */
+  private NodeStatus withRestore(NodeStatus status) {
+    for (String role : RestoreKeeper.of(system).mark().source().services()) {
+      if (status.services().containsKey(role)) {
+        status.services().get(role).degrade(RestoreMark.DAMAGE);
+      }
+    }
+    return status;
   }
 
   /** When this node's member of a group last changed. */

@@ -8,6 +8,7 @@ import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RemoteAccess;
+import dev.troupe.app.ops.RestoreMark;
 import dev.troupe.net.Address;
 import dev.troupe.net.LaneSettings;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ public final class LaneNodes {
         if (status.filter(node -> node.path("services").has(role)).isEmpty()) {
           continue;
         }
+        cluster.requireOpen(role, RestoreMark.in(status.get()));
         port = status.get().path("ports").path("data").asInt(port);
       }
       found.add(new Address(place.name(), place.host(), port, actor));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
@@ -62,7 +63,17 @@ public record ServiceClient(Place node, String role, Duration silence) {
 
   /** For a node that has the role; a ready one, if there is one. */
   public static ServiceClient of(List<Place> cluster, String role) {
-    List<NodeView> nodes = new StatusClient().ask(cluster);
+    return of(cluster, role, new StatusClient().ask(cluster));
+  }
+
+  /** Also ends the command if a restore has closed the service. */
+  public static ServiceClient ifOpen(KnownCluster cluster, String role) {
+    List<NodeView> nodes = new StatusClient().ask(cluster.places());
+    nodes.forEach(node -> cluster.requireOpen(role, node.restore()));
+    return of(cluster.places(), role, nodes);
+  }
+
+  private static ServiceClient of(List<Place> cluster, String role, List<NodeView> nodes) {
     List<NodeView> playing = nodes.stream().filter(it -> it.services().has(role)).toList();
     if (playing.isEmpty()) {
       throw nodes.stream().anyMatch(NodeView::reachable)

@@ -144,6 +144,7 @@ class CraqServiceTest {
       Files.writeString(secret, "0".repeat(64));
       assertThat(troupe(ExitCode.FAILED, "restore", "--resume", "" + backup))
           .contains("need the file craq.secret");
+      troupe(ExitCode.OK, "restore", "--abandon");
       Files.delete(secret);
       assertThat(troupe(ExitCode.FAILED, "backup", "--only", "craq", "" + backup))
           .contains("need the file craq.secret");

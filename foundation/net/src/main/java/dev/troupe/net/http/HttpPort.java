@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.port.ConnectionLimit;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.users.Users;
@@ -173,6 +174,10 @@ public final class HttpPort implements AutoCloseable {
     if (!Users.get(system).areKnown()) {
       return CompletableFuture.completedFuture(
           HttpResponse.create().withStatus(503).withEntity("this node lacks the list of users"));
+    }
+    if (Users.get(system).gate().isClosed(protocol.role())) {
+      return CompletableFuture.completedFuture(
+          HttpResponse.create().withStatus(503).withEntity(RestoreGate.WHY));
     }
     String host = request.getUri().getHost().address();
     String why;

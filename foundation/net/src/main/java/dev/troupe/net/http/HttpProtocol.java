@@ -20,6 +20,11 @@ public interface HttpProtocol {
     return HttpResponse.create().withStatus(403).withEntity(why);
   }
 
+  /** The system whose data it serves, which a restore may close. */
+  default String role() {
+    return "";
+  }
+
   /** Whether each client must log in. Only then does the port answer under any host's name. */
   default boolean authenticates() {
     return false;

@@ -50,6 +50,7 @@ public final class ClientLogin {
     this.client = client;
     users.closeUnless(client, this::keepsRights);
     var unused = client.closeFuture().addListener(closed -> noteFailedHandshake());
+    users.gate().dropAtClose(system, client);
     granted = level();
     ConnectionLimit ofPort = client.attr(ClientPort.LIMIT).get();
     limit = ofPort == null ? new ConnectionLimit("no port", 1) : ofPort;

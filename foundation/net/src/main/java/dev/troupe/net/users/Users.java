@@ -6,6 +6,7 @@ import dev.troupe.net.audit.Action;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
+import dev.troupe.net.restore.RestoreGate;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -59,6 +60,7 @@ public final class Users implements Extension {
 
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final FailedLogins failures = new FailedLogins();
+  private final RestoreGate gate = new RestoreGate();
   private final boolean always;
   final int reservePercent;
   private final Audit audit;
@@ -90,6 +92,11 @@ public final class Users implements Extension {
   /** The node's audit log, for a port that has no ActorSystem at hand. */
   public Audit audit() {
     return audit;
+  }
+
+  /** The systems that take no clients for now, whoever they are. */
+  public RestoreGate gate() {
+    return gate;
   }
 
   /** Whether a client must log in. A password in the port's own settings still counts. */

@@ -76,6 +76,7 @@ final class CommandTable {
     local("sentinel", -2, "admin", "Where the master is", SentinelCommands::sentinel);
     local("config", -2, "admin", "GET, SET, RESETSTAT", ConfigCommands::config);
     local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
+    local("troupe.restore", 2, "noscript troupe", "Marks a restore", BackupCommands::mark);
     local("cluster", -2, "fast", "Where the slots are", ClusterCommands::cluster);
     local("asking", 1, "fast", "The next command is not redirected", ClusterCommands::mode);
     local("readonly", 1, "fast", "Reads are never stale", ClusterCommands::mode);
@@ -176,6 +177,7 @@ final class CommandTable {
       throw new CommandException("NOAUTH Authentication required.");
     }
     SentinelCommands.admit(connection, spec);
+    BackupCommands.admit(connection, spec);
     Subscriptions.admit(connection.client(), spec);
     connection.client().selection.admit(spec, connection.transaction(), command);
     return spec;
