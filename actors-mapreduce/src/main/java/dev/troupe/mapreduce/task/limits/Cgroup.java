@@ -162,6 +162,11 @@ record Cgroup(Version version, Path memory, Path pids, Path cpu) {
     return KernelFiles.number(pids.resolve("pids.max"));
   }
 
+  /** Whether the kernel kills all its members when it kills one for memory, as in Kubernetes. */
+  boolean diesAsOne() {
+    return count(memory.resolve("memory.oom.group"), "") > 0;
+  }
+
   /** Whether the kernel has killed a member for memory, whatever limit was met. */
   boolean hasKilled() {
     return count(memory.resolve(version.kills), "oom_kill ") > 0;

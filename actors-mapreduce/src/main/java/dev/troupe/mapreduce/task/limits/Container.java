@@ -16,19 +16,20 @@ public final class Container {
   static final Path SHELL = Path.of("/bin/sh");
 
   /**
-   * Takes the rlimit, the nice value, the folders of a cgroup up to "--", and a command. The shell
-   * confines itself and then becomes the command, so nothing runs outside the limits. For dash, -p
-   * is what -u is for other shells.
+   * Takes the rlimits of processes and data, the nice value, the folders of a cgroup up to "--",
+   * and a command. The shell confines itself and then becomes the command, so nothing runs outside
+   * the limits. For dash, -p is what -u is for other shells.
    */
   private static final String ENTER =
       """
-      limit=$1 nice=$2
-      shift 2
+      limit=$1 data=$2 nice=$3
+      shift 3
       while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs" || exit; shift; done
       shift
       {
         echo 1000 > /proc/self/oom_score_adj
         [ -z "$limit" ] || ulimit -u "$limit" || ulimit -p "$limit"
+        [ -z "$data" ] || ulimit -d "$data"
       } 2> /dev/null
       [ "$nice" = 0 ] || ! command -v nice > /dev/null || exec nice -n "$nice" "$@"
       exec "$@"
@@ -59,22 +60,31 @@ public final class Container {
   /** Makes the builder start its command in here, under the same pid. */
   public void confine(ProcessBuilder builder) {
     builder.environment().put(ProcessTable.MARK, id);
-    builder.command(entering(all.rlimit(), all.nice(), folders(), builder.command()));
+    builder.command(
+        entering(
+            all.rlimit(), all.limits().dataOfProcess(), all.nice(), folders(), builder.command()));
   }
 
   /** Adds the limit that a command can get only once it is inside a sandbox. */
   public List<String> inSandbox(List<String> command) {
     OptionalLong rlimit = all.rlimitInSandbox();
-    return rlimit.isEmpty() ? command : entering(rlimit, 0, List.of(), command);
+    return rlimit.isEmpty()
+        ? command
+        : entering(rlimit, OptionalLong.empty(), 0, List.of(), command);
   }
 
   private static List<String> entering(
-      OptionalLong rlimit, int nice, List<String> folders, List<String> command) {
+      OptionalLong rlimit,
+      OptionalLong data,
+      int nice,
+      List<String> folders,
+      List<String> command) {
     if (!Files.isExecutable(SHELL)) {
       return command;
     }
     List<String> words = new ArrayList<>(List.of(SHELL.toString(), "-c", ENTER, "troupe-task"));
     words.add(rlimit.isPresent() ? Long.toString(rlimit.getAsLong()) : "");
+    words.add(data.isPresent() ? Long.toString(data.getAsLong() >> 10) : "");
     words.add(Integer.toString(nice));
     words.addAll(folders);
     words.add("--");

@@ -43,6 +43,7 @@ public final class Containers {
   private volatile Runnable endIdle = () -> {};
   private volatile Thread watch;
   private volatile boolean idle;
+  private long leftAtKill;
   private long lastKill = System.nanoTime() - TO_FREE.toNanos();
 
   /** The folder is the worker's own, and tells its cgroup from those of others. */
@@ -50,7 +51,9 @@ public final class Containers {
     Optional<Cgroup> made = Optional.empty();
     String trouble = "";
     nice = settings.nice();
-    limits = Limits.of(settings, machine.size(), Runtime.getRuntime().maxMemory());
+    limits =
+        Limits.of(
+            settings, machine.size(), Runtime.getRuntime().maxMemory(), machine.diesWithTasks());
     try {
       String id = Integer.toHexString(folder.toAbsolutePath().toString().hashCode());
       Cgroup tasks = Delegation.open(machine.cgroup(), machine.uid(), settings.cgroups(), id);
@@ -160,8 +163,24 @@ public final class Containers {
       idle = containers.values().stream().allMatch(one -> one.owner().isEmpty());
       // Measuring thousands of processes must not become the node's main work.
       long pause = Math.max(WHILE_BUSY.toNanos(), 2 * (System.nanoTime() - began));
-      LockSupport.parkNanos(idle ? WHILE_IDLE.toNanos() : Math.min(pause, WHILE_IDLE.toNanos()));
+      if (limits.strict() && !idle) {
+        watchMemoryFor(Math.min(pause, WHILE_IDLE.toNanos()));
+      } else {
+        LockSupport.parkNanos(idle ? WHILE_IDLE.toNanos() : Math.min(pause, WHILE_IDLE.toNanos()));
+      }
     }
+  }
+
+  /** Returns as soon as memory is short. The less is left, the more often it looks. */
+  private void watchMemoryFor(long nanos) {
+    long end = System.nanoTime() + nanos;
+    int processors = Runtime.getRuntime().availableProcessors();
+    long available = machine.availableMemory(false);
+    do {
+      Duration safe = LimitRules.untilFull(limits, available, processors);
+      LockSupport.parkNanos(Math.min(end - System.nanoTime(), safe.toNanos()));
+      available = machine.availableMemory(false);
+    } while (available >= limits.keptFree() && end - System.nanoTime() > 0);
   }
 
   /** Measures all containers, and ends those that the rules name. */
@@ -185,12 +204,12 @@ public final class Containers {
       now.values().removeIf(one -> one.leader().isEmpty() || one.isCondemned());
       Map<String, List<Entry>> processes = cgroup.isPresent() ? Map.of() : scan();
       // Tasks in cgroups get no swap, so the kernel would swap the node out for them.
-      long available =
-          System.nanoTime() - lastKill < TO_FREE.toNanos()
-              ? Long.MAX_VALUE
-              : machine.availableMemory(cgroup.isEmpty());
+      long left = machine.availableMemory(cgroup.isEmpty());
+      boolean urgent = limits.strict() && left < limits.keptFree();
+      boolean mayReturn = System.nanoTime() - lastKill < TO_FREE.toNanos();
+      long available = mayReturn && !(urgent && left < leftAtKill) ? Long.MAX_VALUE : left;
       List<Seen> seen = measure(now, processes, false);
-      if (cgroup.isEmpty() && !LimitRules.judge(limits, seen, available).isEmpty()) {
+      if (cgroup.isEmpty() && !urgent && !LimitRules.judge(limits, seen, available).isEmpty()) {
         seen = measure(now, processes, true);
       }
       Map<String, Fault> faults = LimitRules.judge(limits, seen, available);
@@ -202,6 +221,7 @@ public final class Containers {
         Fault fault = container.measured(one.use(), sum).orElse(faults.get(one.id()));
         if (fault != null && (mayEndIdle || one.owner().isPresent())) {
           lastKill = System.nanoTime();
+          leftAtKill = left;
           shortage |= one.owner().isEmpty();
           if (container.condemn(one.owner(), fault)) {
             condemned.add(container);

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.limits;
 
 import dev.troupe.mapreduce.task.Fault;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ final class LimitRules {
 
   /** A task with less memory is not the reason why a machine has none left. */
   private static final long ORDINARY = 512L << 20;
+
+  /** How fast one processor can fill new memory. */
+  private static final long MAX_BYTES_PER_MILLI = 8L << 20;
 
   /** How Java, Python, Perl and the shells report a refused fork. Rlimits leave no other trace. */
   private static final Pattern NO_FORK =
@@ -57,10 +61,17 @@ final class LimitRules {
         return giveWay(all, resource, one -> largest(resource, one.use, why));
       }
     }
-    if (available < limits.keptFree() && all.stream().anyMatch(one -> isLarge(limits, one.use))) {
+    if (available < limits.keptFree()
+        && all.stream().anyMatch(one -> limits.strict() || isLarge(limits, one.use))) {
       return giveWay(all, Resource.MEMORY, one -> onFullMachine(limits, one.use, held(all, one)));
     }
     return over;
+  }
+
+  /** The time in which tasks cannot take the memory that is free beyond {@code keptFree}. */
+  static Duration untilFull(Limits limits, long available, int processors) {
+    long bytesPerMilli = Math.min(processors, 8) * MAX_BYTES_PER_MILLI;
+    return Duration.ofMillis(Math.max(2, (available - limits.keptFree()) / bytesPerMilli));
   }
 
   static Amounts sum(List<Seen> all) {

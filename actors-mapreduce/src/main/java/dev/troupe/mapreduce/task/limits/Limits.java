@@ -1,11 +1,15 @@
 package dev.troupe.mapreduce.task.limits;
 
+import java.util.OptionalLong;
+
 /**
  * The limits of one attempt, and of all of a node's child JVMs together.
  *
  * @param keptFree the bytes of the machine's memory that large tasks must leave free
+ * @param strict whether the kernel would kill the node together with a task, so that memory must
+ *     never run out
  */
-record Limits(Amounts ofOne, Amounts ofAll, long keptFree) {
+record Limits(Amounts ofOne, Amounts ofAll, long keptFree, boolean strict) {
 
   private static final long MIB = 1 << 20;
 
@@ -18,9 +22,10 @@ record Limits(Amounts ofOne, Amounts ofAll, long keptFree) {
    *
    * @param machine its memory, and the processes that the node could still start
    */
-  static Limits of(LimitSettings settings, Amounts machine, long nodeHeap) {
-    long keptFree = Math.max(32 * MIB, Math.min(machine.memory() / 16, 512 * MIB));
-    long reserved = Math.min(nodeHeap + BESIDE_HEAP + keptFree, machine.memory() / 4);
+  static Limits of(LimitSettings settings, Amounts machine, long nodeHeap, boolean strict) {
+    int caution = strict ? 2 : 1;
+    long keptFree = caution * Math.max(32 * MIB, Math.min(machine.memory() / 16, 512 * MIB));
+    long reserved = Math.min(nodeHeap + BESIDE_HEAP + keptFree, caution * (machine.memory() / 4));
     long spareMemory = Math.max(machine.memory() - reserved, settings.memory().orElse(0));
     long spareProcesses =
         Math.max(
@@ -33,7 +38,13 @@ record Limits(Amounts ofOne, Amounts ofAll, long keptFree) {
     return new Limits(
         new Amounts(settings.memory().orElse(memory), settings.processes().orElse(half)),
         new Amounts(memory, processes),
-        keptFree);
+        keptFree,
+        strict);
+  }
+
+  /** The RLIMIT_DATA of each process, so that none can fill the memory between two checks. */
+  OptionalLong dataOfProcess() {
+    return strict ? OptionalLong.of(ofOne.memory() + keptFree / 2) : OptionalLong.empty();
   }
 
   /** The largest heap that fits into an attempt's memory. */

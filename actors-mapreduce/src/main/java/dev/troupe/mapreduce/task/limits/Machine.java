@@ -41,6 +41,11 @@ final class Machine {
     return cgroup;
   }
 
+  /** Whether the kernel would kill the node together with a task. */
+  boolean diesWithTasks() {
+    return above.stream().anyMatch(Cgroup::diesAsOne);
+  }
+
   long uid() {
     return uid;
   }

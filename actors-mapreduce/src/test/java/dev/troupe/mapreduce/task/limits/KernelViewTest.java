@@ -68,6 +68,9 @@ class KernelViewTest {
     Files.writeString(folder.resolve("pids.events"), "max 3\n");
     assertThat(group.use()).isEqualTo(new Amounts(42, 17));
     assertThat(group.memoryLimit()).isEmpty();
+    assertThat(group.diesAsOne()).isFalse();
+    Files.writeString(folder.resolve("memory.oom.group"), "1\n");
+    assertThat(group.diesAsOne()).isTrue();
     assertThat(group.hasKilled()).isTrue();
     assertThat(group.wasFull()).isFalse();
     assertThat(group.hasRefusedProcess()).isTrue();

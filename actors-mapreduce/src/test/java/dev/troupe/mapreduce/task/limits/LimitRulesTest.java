@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitRulesTest {
   private static final long MIB = 1 << 20;
   private static final long PLENTY = Long.MAX_VALUE;
-  private static final Limits LIMITS = new Limits(use(1000, 100), use(2000, 200), 100 * MIB);
+  private static final Limits LIMITS = new Limits(use(1000, 100), use(2000, 200), 100 * MIB, false);
 
   private static Amounts use(long mebibytes, long processes) {
     return new Amounts(mebibytes * MIB, processes);
@@ -73,7 +73,7 @@ class LimitRulesTest {
     assertThat(judge(0, seen("ann1", 450, 9), seen("ann2", 451, 9), seen("bob", 600, 9)))
         .containsOnlyKeys("ann2")
         .allSatisfy((id, fault) -> assertThat(fault.kind().isLasting()).isTrue());
-    Limits large = new Limits(use(14_000, 100), use(14_000, 200), 512 * MIB);
+    Limits large = new Limits(use(14_000, 100), use(14_000, 200), 512 * MIB, false);
     assertThat(LimitRules.judge(large, List.of(seen("bob", 600, 9)), 0).get("bob").kind())
         .isEqualTo(Fault.Kind.EXIT);
   }
@@ -99,16 +99,28 @@ class LimitRulesTest {
   })
   void byDefaultTasksGetWhatTheMachineCanSpare(
       long memory, long processes, long spareMemory, long spareProcesses, int heap) {
-    Limits limits = Limits.of(settings(""), use(memory, processes), 512 * MIB);
+    Limits limits = Limits.of(settings(""), use(memory, processes), 512 * MIB, false);
     assertThat(limits.ofAll()).isEqualTo(use(spareMemory, spareProcesses));
     assertThat(limits.ofOne()).isEqualTo(use(spareMemory, spareProcesses / 2));
     assertThat(limits.heapMegabytes()).isEqualTo(heap);
   }
 
+  @Test
+  void whereTheKernelWouldKillTheNodeTooEvenSmallTasksGiveWayInTime() {
+    Limits limits = Limits.of(settings(""), use(2048, 1000), 512 * MIB, true);
+    assertThat(limits.ofAll().memory()).isEqualTo(1024 * MIB);
+    assertThat(limits.dataOfProcess()).hasValue(1152 * MIB);
+    List<Seen> small = List.of(seen("ann", 200, 9), seen("bob", 100, 9));
+    assertThat(LimitRules.judge(limits, small, 256 * MIB)).isEmpty();
+    assertThat(LimitRules.judge(limits, small, 255 * MIB)).containsOnlyKeys("ann");
+    assertThat(LimitRules.untilFull(limits, 416 * MIB, 2)).hasMillis(10);
+  }
+
   /** Or the advice in a failure would not help. */
   @Test
   void aRaisedLimitOfOneRaisesThatOfAll() {
-    Limits limits = Limits.of(settings("memory = 2GiB, processes = 900"), use(1024, 1000), MIB);
+    Limits limits =
+        Limits.of(settings("memory = 2GiB, processes = 900"), use(1024, 1000), MIB, false);
     assertThat(limits.ofAll()).isEqualTo(use(2048, 900));
   }
 
