@@ -8,8 +8,11 @@ import com.typesafe.config.Config;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -28,10 +31,12 @@ public final class KryoCodec {
   private final KryoTable table;
   private final KryoLanes lanes;
   private final KryoSettings settings;
+  private final Manifests manifests;
 
   private KryoCodec(KryoTable table, KryoSettings settings, Supplier<ActorRefResolver> actorRefs) {
     this.table = table;
     this.settings = settings;
+    this.manifests = new Manifests(table);
     this.lanes =
         new KryoLanes(settings.idleLanes(), () -> new KryoLane(table, settings, actorRefs));
   }
@@ -80,6 +85,46 @@ public final class KryoCodec {
     return write(message, Arrays::copyOf);
   }
 
+  /**
+   * As {@link #toBytes}, but an earlier version of the application skips the components that it
+   * lacks in any record. The caller must find out whether that loses something.
+   */
+  public byte[] toGrowingBytes(Object message) {
+    KryoLane lane = lanes.obtain();
+    try {
+      lane.kryo.growsAll = true;
+      encode(lane, message);
+      return lane.output.toBytes();
+    } finally {
+      lanes.release(lane);
+    }
+  }
+
+  /**
+   * Names the components and constants of the application's classes in a message, in their order.
+   * It is empty for Troupe's own messages, and for one that cannot be written.
+   */
+  public String manifest(Object message) {
+    Registration found = message == null ? null : table.find(message.getClass());
+    if (found != null && KryoTable.isOwn(found.getId(), found.getType())) {
+      return "";
+    }
+    Layout own = found == null ? null : table.layoutOf(found.getType());
+    if (own != null && own.flat()) {
+      return own.text();
+    }
+    KryoLane lane = lanes.obtain();
+    try {
+      lane.kryo.written = Collections.newSetFromMap(new IdentityHashMap<>());
+      encode(lane, message);
+      return lane.kryo.written.stream().map(Layout::text).sorted().collect(Collectors.joining());
+    } catch (KryoFormatException reportedWithTheBytes) {
+      return "";
+    } finally {
+      lanes.release(lane);
+    }
+  }
+
   /** Takes the bytes of one message, which stand at the start of a buffer that is used again. */
   @FunctionalInterface
   public interface Sink<T> {
@@ -124,8 +169,14 @@ public final class KryoCodec {
    *     made then, and nothing larger than the bytes account for
    */
   public Object fromBytes(byte[] bytes) {
+    return fromBytes(bytes, "");
+  }
+
+  /** As {@link #fromBytes(byte[])}, by the names in the writer's {@link #manifest}. */
+  public Object fromBytes(byte[] bytes, String manifest) {
     KryoLane lane = lanes.obtain();
     try {
+      lane.kryo.places = manifests.placesIn(manifest);
       lane.heapInput.setBuffer(bytes);
       return read(lane, lane.heapInput);
     } finally {
@@ -168,8 +219,14 @@ public final class KryoCodec {
    * @throws KryoFormatException as {@link #fromBytes}; the position is unchanged then
    */
   public Object read(ByteBuffer buffer) {
+    return read(buffer, "");
+  }
+
+  /** As {@link #read(ByteBuffer)}, by the names in the writer's {@link #manifest}. */
+  public Object read(ByteBuffer buffer, String manifest) {
     KryoLane lane = lanes.obtain();
     try {
+      lane.kryo.places = manifests.placesIn(manifest);
       Object message;
       if (buffer.hasArray()) {
         int offset = buffer.arrayOffset() + buffer.position();

@@ -3,6 +3,7 @@ package dev.troupe.kryo;
 import com.esotericsoftware.kryo.io.ByteBufferOutput;
 import com.esotericsoftware.kryo.io.Output;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 
@@ -28,6 +29,9 @@ final class KryoLane {
 
   /** Lets go of the caller's bytes, and of buffers that one large message has left. */
   void detach() {
+    kryo.written = null;
+    kryo.growsAll = false;
+    kryo.places = Map.of();
     heapInput.detach(settings.keptBuffer());
     bufferInput.detach(settings.keptBuffer());
     bufferOutput.setBuffer(NONE);

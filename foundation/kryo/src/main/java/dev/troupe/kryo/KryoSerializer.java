@@ -11,8 +11,9 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  * Pekko's serializer for everything marked {@link KryoMessage}; made by Pekko from {@code
  * reference.conf}.
  *
- * <p>The manifest is empty, since the class id at the start of the bytes says it in one or two
- * bytes. Artery writes and reads its own buffers through it, without an array in between.
+ * <p>The class id at the start of the bytes tells the class. The manifest has only the order of the
+ * names in an application's classes. Artery writes and reads its own buffers through it, without an
+ * array in between.
  */
 @InternalApi
 public final class KryoSerializer extends SerializerWithStringManifest
@@ -39,7 +40,7 @@ public final class KryoSerializer extends SerializerWithStringManifest
 
   @Override
   public String manifest(Object message) {
-    return "";
+    return codec.manifest(message);
   }
 
   @Override
@@ -47,10 +48,15 @@ public final class KryoSerializer extends SerializerWithStringManifest
     return codec.toBytes(message);
   }
 
-  /** The manifest is ignored: no class is ever found by its name. */
+  /** See {@link KryoCodec#toGrowingBytes}. */
+  public byte[] toGrowingBinary(Object message) {
+    return codec.toGrowingBytes(message);
+  }
+
+  /** No class is ever found by a name in the manifest. */
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
-    return codec.fromBytes(bytes);
+    return codec.fromBytes(bytes, manifest);
   }
 
   /**
@@ -66,6 +72,6 @@ public final class KryoSerializer extends SerializerWithStringManifest
 
   @Override
   public Object fromBinary(ByteBuffer buffer, String manifest) {
-    return codec.read(buffer);
+    return codec.read(buffer, manifest);
   }
 }

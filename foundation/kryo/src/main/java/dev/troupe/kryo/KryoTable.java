@@ -55,6 +55,7 @@ public final class KryoTable {
 
   private final Map<Integer, Row> rows = new TreeMap<>();
   private final Map<Class<?>, Registration> byClass = new IdentityHashMap<>();
+  private final Map<Class<?>, Layout> layouts = new IdentityHashMap<>();
   private final Map<Range, String> ranges = new HashMap<>();
   private Registration[] byId = new Registration[FIRST_MODULE_ID];
   private String module;
@@ -63,17 +64,21 @@ public final class KryoTable {
   KryoTable() {}
 
   /**
-   * Adds a record, written by {@link RecordSerializer}, or an enum, written by its ordinal (new
-   * constants may only be appended).
+   * Adds a record, written by {@link RecordSerializer}, or an enum, written by its ordinal.
    *
    * @throws KryoTableException if the id or the class is taken, the id is outside of the module's
    *     range, or the class is neither record nor enum
    */
   public <T> void add(int id, Class<T> type) {
-    if (type.isRecord()) {
-      add(id, type, new RecordSerializer<>(type));
-    } else if (type.isEnum()) {
-      add(id, type, new EnumSerializer<>(type));
+    if (type.isRecord() || type.isEnum()) {
+      Layout layout = isOwn(id, type) ? null : Layout.of(id, type);
+      add(
+          id,
+          type,
+          type.isRecord()
+              ? new RecordSerializer<>(type, layout)
+              : new EnumSerializer<>(type, layout));
+      layouts.put(type, layout);
     } else {
       throw new KryoTableException(
           type.getName()
@@ -166,6 +171,16 @@ public final class KryoTable {
         records.link(this);
       }
     }
+  }
+
+  /** Troupe's own classes keep their order for life, so their messages need no manifest. */
+  static boolean isOwn(int id, Class<?> type) {
+    return (id < FIRST_APPLICATION_ID || id > LAST_ID) && type.getName().startsWith("dev.troupe.");
+  }
+
+  /** Null unless this is a record or an enum of the application. */
+  Layout layoutOf(Class<?> type) {
+    return layouts.get(type);
   }
 
   /** The registration of exactly this class, or null. */

@@ -25,6 +25,7 @@ public final class RecordSerializer<T> extends Serializer<T> {
   private final Class<T> type;
   private final boolean growing;
   private final int components;
+  private final Layout layout; // null for Troupe's own
   private KryoTable table;
 
   /** Made when it is first needed; by two threads at once, perhaps, which does no harm. */
@@ -32,7 +33,12 @@ public final class RecordSerializer<T> extends Serializer<T> {
 
   /** A serializer for a record that is added to a table. */
   public RecordSerializer(Class<T> type) {
+    this(type, null);
+  }
+
+  RecordSerializer(Class<T> type, Layout layout) {
     super(true, true);
+    this.layout = layout;
     this.type = type;
     this.growing = type.isAnnotationPresent(Growing.class);
     this.components = type.getRecordComponents().length;
@@ -59,8 +65,13 @@ public final class RecordSerializer<T> extends Serializer<T> {
       output.writeVarInt(0, true);
       return;
     }
-    output.writeVarInt(1 + 2 * components + (growing ? 1 : 0), true);
-    if (!growing) {
+    boolean withLength = growing;
+    if (layout != null) {
+      ((TableKryo) kryo).onWriting(layout);
+      withLength |= ((TableKryo) kryo).growsAll;
+    }
+    output.writeVarInt(1 + 2 * components + (withLength ? 1 : 0), true);
+    if (!withLength) {
       writeBody(kryo, output, value);
       return;
     }
@@ -83,28 +94,35 @@ public final class RecordSerializer<T> extends Serializer<T> {
     if (count > 255) {
       throw new KryoFormatException(type.getName() + " with " + count + " components");
     }
-    return (head & 1) == 0 ? readFixed(kryo, input, count) : readGrowing(kryo, input, count);
+    int[] places = layout == null ? null : ((TableKryo) kryo).places.get(type);
+    return (head & 1) == 0
+        ? readFixed(kryo, input, count, places)
+        : readGrowing(kryo, input, count, places);
   }
 
-  private T readFixed(Kryo kryo, Input input, int count) {
-    if (count > components) {
+  private int known(int[] places) {
+    return places == null ? components : places.length;
+  }
+
+  private T readFixed(Kryo kryo, Input input, int count, int[] places) {
+    if (count > known(places)) {
       throw new KryoFormatException(
           ("%s was written by a newer version with %s components, of which this one knows %s;"
                   + " only a record marked @Growing can be read then")
-              .formatted(type.getName(), count, components));
+              .formatted(type.getName(), count, known(places)));
     }
-    return readBody(kryo, input, count);
+    return readBody(kryo, input, count, places);
   }
 
-  private T readGrowing(Kryo kryo, Input input, int count) {
+  private T readGrowing(Kryo kryo, Input input, int count, int[] places) {
     int length = KryoLengths.check(input, input.readInt(), 1);
     int end = input.position() + length;
     int outerLimit = input.limit();
     input.setLimit(end);
     T value;
     try {
-      value = readBody(kryo, input, Math.min(count, components));
-      if (count <= components && input.position() != end) {
+      value = readBody(kryo, input, Math.min(count, known(places)), places);
+      if (count <= known(places) && input.position() != end) {
         throw new KryoFormatException(
             "%s leaves %s bytes of its body".formatted(type.getName(), end - input.position()));
       }
@@ -124,16 +142,22 @@ public final class RecordSerializer<T> extends Serializer<T> {
   }
 
   @SuppressWarnings("unchecked") // the handles were made for this type
-  private T readBody(Kryo kryo, Input input, int count) {
+  private T readBody(Kryo kryo, Input input, int count, int[] places) {
     try {
       RecordShape shape = shape();
-      if (count == components) {
+      if (count == components && places == null) {
         return (T) (Object) shape.readAll.invokeExact(kryo, input);
       }
-      Object[] values = shape.valuesAfter(count);
+      Object[] values = shape.valuesAfter(places == null ? count : 0);
       for (int i = 0; i < count; i++) {
-        MethodHandle one = shape.readOne[i];
-        values[i] = (Object) one.invokeExact(kryo, input);
+        int place = places == null ? i : places[i];
+        if (place == Layout.UNKNOWN) {
+          throw new KryoFormatException(
+              "%s lacks the component %s of the version that has written it; add or drop components only at the end"
+                  .formatted(type.getName(), i + 1));
+        }
+        MethodHandle one = shape.readOne[place];
+        values[place] = (Object) one.invokeExact(kryo, input);
       }
       return (T) (Object) shape.construct.invokeExact(values);
     } catch (Throwable e) {

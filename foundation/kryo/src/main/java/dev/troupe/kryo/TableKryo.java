@@ -2,6 +2,8 @@ package dev.troupe.kryo;
 
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Registration;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 
@@ -10,6 +12,15 @@ final class TableKryo extends Kryo {
 
   private final TableResolver resolver;
   private final Supplier<ActorRefResolver> actorRefs;
+
+  /** Collects the layouts that are written; null unless a manifest is being made. */
+  Set<Layout> written;
+
+  /** Whether all records of the application are written as if they were {@link Growing}. */
+  boolean growsAll;
+
+  /** The result of {@link Layout#placesOf} for each class whose writer had another order. */
+  Map<Class<?>, int[]> places = Map.of();
 
   /**
    * @param actorRefs of the actor system, or throws where there is none
@@ -21,6 +32,12 @@ final class TableKryo extends Kryo {
     resolver.open(table);
     setRegistrationRequired(true);
     setMaxDepth(maximumDepth);
+  }
+
+  void onWriting(Layout layout) {
+    if (written != null) {
+      written.add(layout);
+    }
   }
 
   TableResolver resolver() {
