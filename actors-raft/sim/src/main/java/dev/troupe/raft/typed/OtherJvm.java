@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -73,15 +74,24 @@ final class OtherJvm {
     }
     List<Replay.Result> results = new ArrayList<>();
     while (answer.hasNext()) {
-      results.add(new Replay.Result(answer.next(), answer.next()));
+      results.add(new Replay.Result(answer.next(), answer.next(), answer.next()));
     }
     return results;
   }
 
   private static OtherJvm start(boolean forwards) throws IOException {
+    Path agent = PurityWatch.agentJar();
+    try {
+      return start(forwards, agent);
+    } finally {
+      Files.delete(agent);
+    }
+  }
+
+  private static OtherJvm start(boolean forwards, Path agent) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + agent));
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(it -> it.matches("-ea.*|--add-(opens|exports)=.*|--enable-preview"))
         .forEach(command::add);
@@ -174,7 +184,7 @@ final class OtherJvm {
               hocon -> SimulatedScenario.serializers(ConfigFactory.parseString(hocon)));
       List<String> answer = new ArrayList<>(List.of(""));
       for (Replay.Result result : replay.runOn(replay.behavior(), new PekkoCodec(system))) {
-        answer.addAll(List.of(result.fingerprints(), result.text()));
+        answer.addAll(List.of(result.fingerprints(), result.text(), result.impurity()));
       }
       return answer;
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {

@@ -20,8 +20,12 @@ record Replay(String holder, String member, String serializers, List<Step> steps
   /** A request's frame, and its log time. */
   record Step(byte[] frame, long timeMillis) {}
 
-  /** The outcome of a step; only the fingerprints are compared. */
-  record Result(String fingerprints, String text) {}
+  /**
+   * The outcome of a step; only the fingerprints are compared.
+   *
+   * @param impurity the handler's call of a clock or a source of chance, or empty
+   */
+  record Result(String fingerprints, String text, String impurity) {}
 
   private static final int LONGEST_TEXT = 300;
 
@@ -100,8 +104,15 @@ record Replay(String holder, String member, String serializers, List<Step> steps
     List<Result> results = new ArrayList<>();
     for (Step step : steps) {
       Handlers.Request<S> request = handlers.read(step.frame(), step.frame()[0]);
+      String impurity = "";
       try {
-        RaftEffect<S, ?> effect = request.runOn(state, step.timeMillis());
+        RaftEffect<S, ?> effect;
+        PurityWatch.begin();
+        try {
+          effect = request.runOn(state, step.timeMillis());
+        } finally {
+          impurity = PurityWatch.end().orElse("");
+        }
         Timers started = new Timers();
         var unused = started.apply(handlers.timersOf(effect, step.timeMillis()));
         state = effect.state();
@@ -112,9 +123,10 @@ record Replay(String holder, String member, String serializers, List<Step> steps
                     + request.fingerprintOf(effect.reply())
                     + "/"
                     + started.hash(),
-                shortened(effect.reply() + " and the state " + state)));
+                shortened(effect.reply() + " and the state " + state),
+                impurity));
       } catch (Exception | AssertionError | StackOverflowError e) {
-        results.add(new Result("threw", shortened(e.toString())));
+        results.add(new Result("threw", shortened(e.toString()), impurity));
       }
     }
     return results;

@@ -9,7 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
-/** Finds a handler whose result depends on its JVM, by running a run's requests in another. */
+/**
+ * Finds a handler whose result depends on its JVM, on a clock or on chance, by running a run's
+ * requests in another.
+ */
 final class ReplayCheck {
   private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
@@ -24,6 +27,14 @@ final class ReplayCheck {
     try {
       boolean forwards = OtherJvm.iteratesForwards();
       List<Replay.Result> other = OtherJvm.run(replay.get(), !forwards);
+      for (int at = 0; at < other.size(); at++) {
+        if (!other.get(at).impurity().isEmpty()) {
+          return Optional.of(
+              "the handler of %s calls %s; take the time from onTimedCommand, and a random value from the command"
+                  .formatted(
+                      codec.read(Tagged.body(steps.get(at).frame())), other.get(at).impurity()));
+        }
+      }
       if (firstDifference(replay.get().runOn(behavior, codec), other).isEmpty()) {
         return Optional.empty();
       }
