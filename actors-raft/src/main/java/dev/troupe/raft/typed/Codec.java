@@ -14,6 +14,11 @@ interface Codec {
     return false;
   }
 
+  /** Whether the frames with this tag are {@link Summed}. */
+  default boolean sendsSums(byte tag) {
+    return false;
+  }
+
   /** Reads the bytes back, and demands that a {@link RoundTrip} finds the value unaltered. */
   default byte[] writeAlike(Object value, RoundTrip.Use use) {
     byte[] bytes = write(value);

@@ -5,9 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -19,6 +21,12 @@ public final class FieldSums {
   /** Paths or aliases of one field, among which all choices are tried. */
   private static final int MOST_PARTS = 16;
 
+  /** Behind a field's name, a key of its own: the field has a sum, but holds only its default. */
+  private static final String AT_DEFAULT = "=";
+
+  /** Likewise: the field has no sum, but holds something else than its default. */
+  private static final String CHOSEN = "!";
+
   private FieldSums() {}
 
   /** Leaves out the fields that are null, zero or empty. */
@@ -26,17 +34,25 @@ public final class FieldSums {
     return Fingerprint.byField(value);
   }
 
-  /** Gives those fields the sum 0, so that a later version can tell them from its new ones. */
+  /**
+   * Gives those fields the sum 0, so that a later version can tell them from its new ones. It also
+   * marks the fields of which the sum does not tell whether an earlier version may drop them.
+   */
   public static SortedMap<String, Long> withEmptyFields(Object value) {
     SortedMap<String, Long> sums = of(value);
-    fieldsOf(value)
-        .forEach(
-            (field, filled) -> {
-              if (!filled) {
-                sums.putIfAbsent(field, 0L);
-              }
-            });
+    Set<String> chosen = Fingerprint.chosenFields(value);
+    for (String field : namedFieldsOf(value)) {
+      boolean hasSum = sums.putIfAbsent(field, 0L) != null;
+      if (hasSum != chosen.contains(field)) {
+        sums.put(field + (hasSum ? AT_DEFAULT : CHOSEN), 0L);
+      }
+    }
     return sums;
+  }
+
+  /** Leaves out the name that stands for the whole value. */
+  private static List<String> namedFieldsOf(Object value) {
+    return fieldsOf(value).keySet().stream().filter(field -> field.contains(".")).toList();
   }
 
   /** Tells for each field whether it has a value anywhere. */
@@ -48,11 +64,30 @@ public final class FieldSums {
   }
 
   /**
-   * The fields whose earlier values a later version has lost in its reading. A new field may hold a
-   * default of a class that occurs elsewhere, and so add to the sums of that class. An enum's
-   * constant may have been stored under a name that is now its alias.
+   * The fields whose values this version has lost in its reading. A version without fields of its
+   * own is an earlier one, which may drop a field at its default, since the writer's restores that.
    */
   public static List<String> lostIn(Object value, Map<String, Long> before) {
+    List<String> lost = lostSums(value, before);
+    if (before.keySet().stream().noneMatch(it -> it.endsWith(AT_DEFAULT) || it.endsWith(CHOSEN))) {
+      return lost;
+    }
+    List<String> now = namedFieldsOf(value);
+    if (!before.keySet().containsAll(now)) {
+      return lost;
+    }
+    return Stream.concat(
+            lost.stream().filter(it -> now.contains(it) || !before.containsKey(it + AT_DEFAULT)),
+            before.keySet().stream()
+                .filter(it -> !now.contains(it) && before.containsKey(it + CHOSEN)))
+        .toList();
+  }
+
+  /**
+   * A new field may hold a default of a class that occurs elsewhere, and so add to the sums of that
+   * class. An enum's constant may have been stored under a name that is now its alias.
+   */
+  private static List<String> lostSums(Object value, Map<String, Long> before) {
     Map<String, Long> after = before.isEmpty() ? before : of(value);
     List<String> lost = lost(before, after);
     if (lost.isEmpty()) {
@@ -132,7 +167,7 @@ public final class FieldSums {
     List<Long> ofNewFields = new ArrayList<>();
     after.forEach(
         (field, sum) -> {
-          if (before.getOrDefault(field, 0L) == 0) {
+          if (sum != 0 && !before.containsKey(field)) {
             ofNewFields.add(sum);
           }
         });

@@ -5,11 +5,13 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -53,6 +55,7 @@ final class Fingerprint {
   private final Optional<SortedMap<String, Long>> byField;
   private String field = "the state";
   private Observer observer; // null for most readings
+  private Set<String> chosen; // likewise
   private boolean namesPaths;
   private int depth;
   private long values;
@@ -91,6 +94,13 @@ final class Fingerprint {
   /** Likewise, but apart for each path of fields that leads to the values. */
   static SortedMap<String, Long> byPath(Object state) {
     return sums(state, true);
+  }
+
+  /** The fields that hold something else than their default anywhere in the value. */
+  static Set<String> chosenFields(Object value) {
+    Fingerprint reading = ofState();
+    reading.chosen = new HashSet<>();
+    return reading.of(value, Object.class).isPresent() ? reading.chosen : Set.of();
   }
 
   private static SortedMap<String, Long> sums(Object state, boolean namesPaths) {
@@ -212,7 +222,14 @@ final class Fingerprint {
     long place = 0;
     for (Shape.Part part : shape.parts(value)) {
       field = namesPaths ? outer + STEP + part.name() : part.name();
+      boolean hasDefault = chosen != null && FieldDefaults.exists(value, part);
+      if (hasDefault && FieldDefaults.isHeld(value, part)) {
+        continue;
+      }
       long hash = hash(part.read().apply(value), part.type());
+      if (hasDefault || (chosen != null && hash != 0)) {
+        chosen.add(part.name());
+      }
       place++;
       sum += hash == 0 ? 0 : mix(hash + mix(place));
     }

@@ -14,6 +14,12 @@ final class Handlers<S> {
   /** A firing must fit into one message beside others. */
   private static final int LARGEST_TIMER = 64 << 10;
 
+  /** By these beginnings of a rejection, a caller knows that another version may do better. */
+  static final String UNREAD_COMMAND =
+      "the leader cannot read the command; upgrade all voters first: ";
+
+  static final String FAILED_QUERY = "the answering member cannot run the query: ";
+
   record Request<S>(Handler<S> handler, Object value) {
     String name() {
       return handler.name();
@@ -49,9 +55,9 @@ final class Handlers<S> {
     this.codec = codec;
   }
 
-  /** Throws an IllegalArgumentException if this version does not know the request. */
+  /** Throws an IllegalArgumentException if this version cannot read the whole request. */
   Request<S> read(byte[] frame, byte tag) {
-    Object request = codec.read(Tagged.body(frame));
+    Object request = Summed.read(frame, codec);
     Handler<S> handler = behavior.handlerOf(request);
     if (!Tagged.is(tag, frame) || handler.isCommand() != (tag == Tagged.COMMAND)) {
       throw new IllegalArgumentException(handler.name() + " was sent as another kind of request");
@@ -74,7 +80,7 @@ final class Handlers<S> {
         return Tagged.of(Tagged.REPLY_LOST, e.getMessage());
       }
     } catch (IllegalArgumentException | AssertionError | LinkageError | StackOverflowError e) {
-      return Tagged.of(Tagged.REJECTED, "the answering member cannot run the query: " + e);
+      return Tagged.of(Tagged.REJECTED, FAILED_QUERY + e);
     }
   }
 
@@ -97,7 +103,7 @@ final class Handlers<S> {
   /** The command counts even if this fails: the state must not depend on one member's bindings. */
   byte[] reply(Object reply) {
     try {
-      return Tagged.of(Tagged.REPLY, codec.write(reply));
+      return Summed.frame(Tagged.REPLY, reply, codec.write(reply), codec);
     } catch (IllegalArgumentException e) {
       return Tagged.of(Tagged.REPLY_LOST, e.getMessage());
     }
@@ -105,8 +111,8 @@ final class Handlers<S> {
 
   /** Throws an IllegalArgumentException instead, also if the caller would get another value. */
   byte[] checkedReply(Request<S> request, Object reply) {
-    return Tagged.of(
-        Tagged.REPLY, codec.writeAlike(reply, RoundTrip.Use.reply(request.handler().replyType())));
+    byte[] bytes = codec.writeAlike(reply, RoundTrip.Use.reply(request.handler().replyType()));
+    return Summed.frame(Tagged.REPLY, reply, bytes, codec);
   }
 
   /** Throws an IllegalArgumentException for a timer whose command could not run. */

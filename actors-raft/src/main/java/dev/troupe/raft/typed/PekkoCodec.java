@@ -3,8 +3,11 @@ package dev.troupe.raft.typed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
+import dev.troupe.kryo.KryoSerializer;
+import dev.troupe.raft.version.ClusterVersion;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.serialization.DisabledJavaSerializer;
 import org.apache.pekko.serialization.Serialization;
@@ -16,10 +19,38 @@ import org.apache.pekko.serialization.Serializers;
 final class PekkoCodec implements Codec {
   private static final String MIGRATIONS = "pekko.serialization.jackson.migrations";
 
-  private final Serialization serialization;
+  /** The first cluster version in which all nodes compare the sums of requests and replies. */
+  private static final int WITH_SUMS = 7;
 
+  private final Serialization serialization;
+  private final Optional<ClusterVersion> version;
+
+  /** Writes bare values, for a reader of the same version. */
   PekkoCodec(ClassicActorSystemProvider system) {
+    this(system, Optional.empty());
+  }
+
+  private PekkoCodec(ClassicActorSystemProvider system, Optional<ClusterVersion> version) {
     this.serialization = SerializationExtension.get(system);
+    this.version = version;
+  }
+
+  static PekkoCodec ofNode(ClassicActorSystemProvider system) {
+    return new PekkoCodec(system, Optional.of(ClusterVersion.get(system)));
+  }
+
+  private boolean allCompareSums() {
+    return version.isPresent() && version.get().current() >= WITH_SUMS;
+  }
+
+  /**
+   * A new node that does not know the version yet risks the refusal of a request rather than a
+   * loss.
+   */
+  @Override
+  public boolean sendsSums(byte tag) {
+    return allCompareSums()
+        || (tag != Tagged.REPLY && version.isPresent() && !version.get().isKnown());
   }
 
   @Override
@@ -30,7 +61,10 @@ final class PekkoCodec implements Codec {
     try {
       Serializer serializer = serialization.findSerializerFor(value);
       byte[] manifest = Serializers.manifestFor(serializer, value).getBytes(UTF_8);
-      byte[] body = serialization.serialize(value).get();
+      byte[] body =
+          serializer instanceof KryoSerializer kryo && allCompareSums()
+              ? kryo.toGrowingBinary(value)
+              : serialization.serialize(value).get();
       return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + body.length)
           .putInt(serializer.identifier())
           .putInt(manifest.length)
@@ -48,7 +82,10 @@ final class PekkoCodec implements Codec {
   @Override
   public String manifest(Object value) {
     Serializer serializer = serialization.findSerializerFor(value);
-    return serializer.identifier() + " " + Serializers.manifestFor(serializer, value);
+    boolean migrates = !(serializer instanceof KryoSerializer);
+    return serializer.identifier()
+        + " "
+        + (migrates ? Serializers.manifestFor(serializer, value) : "");
   }
 
   @Override

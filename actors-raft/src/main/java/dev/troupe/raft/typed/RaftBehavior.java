@@ -142,7 +142,7 @@ public final class RaftBehavior<S> {
    * @throws IllegalArgumentException if the first state does not survive its serializer
    */
   public Supplier<StateMachine> stateMachine(ClassicActorSystemProvider system) {
-    PekkoCodec codec = new PekkoCodec(system);
+    PekkoCodec codec = PekkoCodec.ofNode(system);
     handlers.forEach(handler -> logUnboundReply(handler, codec));
     return stateMachine(codec);
   }
@@ -183,7 +183,7 @@ public final class RaftBehavior<S> {
   public RaftRef connect(ClassicActorSystemProvider system, GroupClient client) {
     return new RaftRef(
         Adapter.toTyped(system.classicSystem()),
-        new Requests(this, new PekkoCodec(system)),
+        new Requests(this, PekkoCodec.ofNode(system)),
         client);
   }
 

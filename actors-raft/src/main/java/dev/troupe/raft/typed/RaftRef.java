@@ -41,6 +41,9 @@ public final class RaftRef {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
+  /** Each try of a command that the leader cannot read puts a rejection into the log. */
+  private static final Duration AWAIT_DEPLOYMENT = Duration.ofMillis(250);
+
   private final ActorSystem<?> system;
   private final Requests requests;
   private final GroupClient client;
@@ -66,7 +69,7 @@ public final class RaftRef {
    * Sends a command or a query without blocking. Requests that are under way together may take
    * effect in any order.
    *
-   * @param timeout includes the wait for a leader
+   * @param timeout includes the wait for a leader, and for one whose version can read the request
    * @return completes on the default dispatcher, or fails with a {@link RaftRequestException}
    */
   public <R> CompletionStage<R> ask(RaftRequest<R> request, Duration timeout) {
@@ -107,14 +110,18 @@ public final class RaftRef {
   }
 
   private <R> CompletionStage<R> send(Call.Kind kind, byte[] frame, Duration timeout) {
-    AskCall<R> call = new AskCall<>(kind, frame, timeout);
+    CompletableFuture<R> reply = new CompletableFuture<>();
+    submit(new AskCall<>(kind, frame, timeout, reply));
+    return reply;
+  }
+
+  private void submit(AskCall<?> call) {
     waiting.add(call);
     if (terminated) {
       failWaiting();
     } else {
       client.submit(call);
     }
-    return call.reply;
   }
 
   /**
@@ -136,11 +143,13 @@ public final class RaftRef {
   }
 
   private final class AskCall<R> extends TypedCall<R> {
-    private final CompletableFuture<R> reply = new CompletableFuture<>();
+    private final CompletableFuture<R> reply;
     private final long nanos;
+    private final long start = System.nanoTime();
 
-    AskCall(Kind kind, byte[] request, Duration timeout) {
+    AskCall(Kind kind, byte[] request, Duration timeout, CompletableFuture<R> reply) {
       super(requests, kind, request);
+      this.reply = reply;
       // Deadlines are compared by their differences, which must not overflow.
       this.nanos = Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4);
     }
@@ -148,6 +157,28 @@ public final class RaftRef {
     @Override
     public long timeLeft(long usual) {
       return nanos;
+    }
+
+    /** The last try keeps enough time for its answer, so that the caller learns the cause. */
+    @Override
+    boolean triesAgain() {
+      Duration left = Duration.ofNanos(nanos - (System.nanoTime() - start)).minus(AWAIT_DEPLOYMENT);
+      if (left.compareTo(AWAIT_DEPLOYMENT.multipliedBy(2)) < 0) {
+        return false;
+      }
+      Runnable again =
+          () -> {
+            AskCall<R> next = new AskCall<>(kind(), requests.again(payload()), left, reply);
+            waiting.remove(this);
+            submit(next);
+          };
+      try {
+        var unused =
+            system.scheduler().scheduleOnce(AWAIT_DEPLOYMENT, again, system.executionContext());
+        return true;
+      } catch (IllegalStateException systemHasEnded) {
+        return false;
+      }
     }
 
     @Override

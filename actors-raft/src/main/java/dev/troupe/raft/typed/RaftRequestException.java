@@ -11,11 +11,16 @@ public final class RaftRequestException extends RuntimeException {
      * or a command's reply or next state does not survive its serializer.
      */
     REJECTED,
-    /** It had no effect, because the group did not take it. You may repeat it. */
+    /**
+     * It had no effect, because the group did not take it, or runs a version of the application
+     * that cannot read it. You may repeat it.
+     */
     UNAVAILABLE,
     /** The command may have been executed, or may still be, once. A repeat is a second command. */
     UNKNOWN,
-    /** It was executed, but its reply could not be serialized or read, or is no longer kept. */
+    /**
+     * It was executed, but its reply could not be serialized or read whole, or is no longer kept.
+     */
     REPLY_LOST
   }
 

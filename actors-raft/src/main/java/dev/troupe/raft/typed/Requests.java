@@ -13,19 +13,34 @@ record Requests(RaftBehavior<?> behavior, Codec codec) {
   byte[] encode(RaftRequest<?> request) {
     try {
       byte tag = behavior.handlerOf(request).isCommand() ? Tagged.COMMAND : Tagged.QUERY;
-      return Tagged.of(tag, codec.writeAlike(request, RoundTrip.Use.REQUEST));
+      return Summed.frame(tag, request, codec.writeAlike(request, RoundTrip.Use.REQUEST), codec);
     } catch (IllegalArgumentException e) {
       throw new RaftRequestException(Outcome.REJECTED, e.getMessage(), e);
     }
   }
 
+  /** The frame for another try. This node may have learnt meanwhile that it must send no sums. */
+  byte[] again(byte[] request) {
+    return codec.sendsSums(request[0]) ? request : Summed.withoutSums(request);
+  }
+
+  /** Whether the request had no effect because the member's version could not read it. */
+  static boolean wasUnread(byte[] reply) {
+    String why = Tagged.is(Tagged.REJECTED, reply) ? Tagged.text(reply) : "";
+    return why.startsWith(Handlers.UNREAD_COMMAND)
+        || why.startsWith(Handlers.FAILED_QUERY + IllegalArgumentException.class.getName());
+  }
+
   Object decode(byte[] reply) {
+    if (wasUnread(reply)) {
+      throw new RaftRequestException(Outcome.UNAVAILABLE, Tagged.text(reply), null);
+    }
     if (!Tagged.is(Tagged.REPLY, reply)) {
       Outcome outcome = Tagged.is(Tagged.REJECTED, reply) ? Outcome.REJECTED : Outcome.REPLY_LOST;
       throw new RaftRequestException(outcome, Tagged.text(reply), null);
     }
     try {
-      return codec.read(Tagged.body(reply));
+      return Summed.read(reply, codec);
     } catch (IllegalArgumentException e) {
       throw new RaftRequestException(Outcome.REPLY_LOST, e.getMessage(), e);
     }

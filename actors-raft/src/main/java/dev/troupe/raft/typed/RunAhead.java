@@ -58,8 +58,8 @@ final class RunAhead<S> {
   }
 
   Execution command(long index, long timeMillis, byte[] frame) {
-    try {
-      return new Execution(frame, run(index, timeMillis, frame, List.of()));
+    try { // the outcomes guard a command in the log, so it needs no sums there
+      return new Execution(Summed.withoutSums(frame), run(index, timeMillis, frame, List.of()));
     } catch (Rejected e) {
       return rejection(e);
     }
@@ -102,7 +102,7 @@ final class RunAhead<S> {
     try {
       command = handlers.read(frame, Tagged.COMMAND);
     } catch (IllegalArgumentException | LinkageError | StackOverflowError e) {
-      throw new Rejected("the leader cannot read the command; upgrade all voters first: " + e);
+      throw new Rejected(Handlers.UNREAD_COMMAND + e);
     }
     if (!history.wasRead()) {
       var unused = history.fingerprint(); // by which the guard sees a change in place
@@ -126,7 +126,7 @@ final class RunAhead<S> {
     List<Timers.Change> changes =
         orRejected(
             command, "a timer of %s cannot start: %s", () -> handlers.timersOf(effect, timeMillis));
-    history.add(frame, timeMillis, effect.state());
+    history.add(Summed.withoutSums(frame), timeMillis, effect.state());
     lastTime = timeMillis;
     if (guardsEachCommand) {
       guardState(command);

@@ -133,11 +133,15 @@ final class Timers {
       out.write(timer.command());
       out.writeInt(timer.fingerprint());
       out.writeUTF(timer.manifest());
-      out.writeInt(timer.sums().size());
-      for (var sum : timer.sums().entrySet()) {
-        out.writeUTF(sum.getKey());
-        out.writeLong(sum.getValue());
-      }
+      writeSums(timer.sums(), out);
+    }
+  }
+
+  static void writeSums(Map<String, Long> sums, DataOutputStream out) throws IOException {
+    out.writeInt(sums.size());
+    for (var sum : sums.entrySet()) {
+      out.writeUTF(sum.getKey());
+      out.writeLong(sum.getValue());
     }
   }
 
@@ -157,7 +161,7 @@ final class Timers {
     return all;
   }
 
-  private static Map<String, Long> readSums(DataInputStream in) throws IOException {
+  static Map<String, Long> readSums(DataInputStream in) throws IOException {
     Map<String, Long> sums = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       sums.put(in.readUTF(), in.readLong());

@@ -20,9 +20,16 @@ abstract class TypedCall<R> extends Call {
   /** Must not block, and so must not call the supplier. */
   abstract void ended(Supplier<StatusReply<R>> result);
 
+  /** True if the request is sent again, in the hope for a member with another version. */
+  boolean triesAgain() {
+    return false;
+  }
+
   @Override
   protected final void onReply(byte[] reply) {
-    ended(() -> decode(reply));
+    if (!Requests.wasUnread(reply) || !triesAgain()) {
+      ended(() -> decode(reply));
+    }
   }
 
   @Override

@@ -57,7 +57,7 @@ final class TypedSnapshot {
       byte[] bytes,
       ToLongFunction<Object> bitsOf) {
     Object copy = codec.read(bytes);
-    SortedMap<String, Long> ofCopy = FieldSums.of(copy);
+    SortedMap<String, Long> ofCopy = FieldSums.withEmptyFields(copy);
     List<String> lost = FieldSums.lost(sums, ofCopy);
     if (!lost.isEmpty() && !copy.equals(state)) {
       throw new IllegalArgumentException(
@@ -141,11 +141,7 @@ final class TypedSnapshot {
     out.writeUTF(ofFirstState.getName());
     out.writeUTF(manifest);
     out.writeLong(bits);
-    out.writeInt(sums.size());
-    for (var sum : sums.entrySet()) {
-      out.writeUTF(sum.getKey());
-      out.writeLong(sum.getValue());
-    }
+    Timers.writeSums(sums, out);
     out.write(state);
   }
 

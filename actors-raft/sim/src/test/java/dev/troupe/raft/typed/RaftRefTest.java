@@ -190,14 +190,23 @@ class RaftRefTest {
   }
 
   @Test
-  void anOldLeaderRejectsANewCommandAndANewQuery() {
+  void aNewCommandAndANewQueryWaitForALeaderThatKnowsThem() {
     start(Counter.OLD, Counter.OLD, Counter.OLD);
     assertThat(ask("n1", new Add(2))).isEqualTo(2);
     restart("n1", Counter.NEW.onQuery(Other.class, (count, other) -> count));
-    fails(new Times(5), Outcome.REJECTED, "upgrade all voters first");
-    fails(new Other(""), Outcome.REJECTED, "no handler");
+    for (var request : List.<RaftRequest<?>>of(new Times(5), new Other(""))) {
+      assertThatThrownBy(() -> sim.await(refs.get("n1").ask(request, Duration.ofSeconds(2)), LIMIT))
+          .hasStackTraceContaining("UNAVAILABLE")
+          .hasStackTraceContaining("no handler");
+    }
     assertThat(ask("n1", Get.INSTANCE)).isEqualTo(2);
     assertThat(diverged).isEmpty();
+
+    var waiting = refs.get("n1").ask(new Times(5), Duration.ofMinutes(5));
+    restart("n2", Counter.NEW);
+    restart("n3", Counter.NEW);
+    assertThat(sim.await(waiting, LIMIT)).isEqualTo(10);
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(10);
   }
 
   @Test
