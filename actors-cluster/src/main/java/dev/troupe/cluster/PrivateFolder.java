@@ -1,13 +1,13 @@
 package dev.troupe.cluster;
 
 import dev.troupe.journal.Disk;
+import dev.troupe.journal.OpenFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.pekko.annotation.InternalApi;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps other accounts out of a folder of data or secrets, where the file system has permissions.
@@ -35,26 +35,16 @@ public final class PrivateFolder {
     return folder;
   }
 
-  /** Logs the remedy if every account may enter the folder. Its group is the operator's choice. */
-  public static void warnIfOpen(Path folder) {
-    if (isOpen(folder)) {
-      LoggerFactory.getLogger(PrivateFolder.class)
-          .warn(
-              "every account of this machine can read the data in {}: close it with chmod o-rwx",
-              folder);
-    }
-  }
-
-  static boolean isOpen(Path folder) {
+  /** A folder below a node's own. If that is open to all, it is made and closed at once. */
+  static Path below(Path data, String name) {
+    Path folder = data.resolve(name);
     try {
-      for (Path at = folder.toRealPath(); at != null; at = at.getParent()) {
-        if (!Files.getPosixFilePermissions(at).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-          return false;
-        }
+      if (OpenFolder.isOpen(data)) {
+        OpenFolder.close(create(folder));
       }
-      return true;
-    } catch (IOException | UnsupportedOperationException unknown) {
-      return false;
+      return folder;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

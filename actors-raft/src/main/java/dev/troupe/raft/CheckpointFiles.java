@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.journal.Disk;
+import dev.troupe.journal.OpenFolder;
 import dev.troupe.raft.CheckpointHead.Part;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,7 @@ final class CheckpointFiles implements SnapshotFiles {
   Path emptyState() throws IOException {
     Path state = dir.resolve("state");
     Disk.real().createFolders(dir);
+    OpenFolder.close(dir);
     deleteLeftovers();
     delete(state);
     return Files.createDirectory(state);
@@ -86,6 +88,7 @@ final class CheckpointFiles implements SnapshotFiles {
   /** An empty folder. */
   Path beginDraft() throws IOException {
     Disk.real().createFolders(dir);
+    OpenFolder.close(dir);
     deleteLeftovers();
     Path draft = dir.resolve(drafts.incrementAndGet() + DRAFT);
     openDrafts.add(draft);

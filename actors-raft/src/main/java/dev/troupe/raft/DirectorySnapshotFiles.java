@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.journal.Disk;
+import dev.troupe.journal.OpenFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -87,6 +88,7 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
   @Override
   public synchronized Draft draft(String purpose) throws IOException {
     Disk.real().createFolders(dir);
+    OpenFolder.close(dir);
     deleteLeftovers(purpose);
     Path path = dir.resolve(purpose + "-" + drafts++ + DRAFT);
     FileChannel channel =
@@ -155,6 +157,7 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
 
   @Override
   public InputStream open(SnapshotMeta snapshot) throws IOException {
+    OpenFolder.close(dir);
     return Files.newInputStream(existing(snapshot));
   }
 

@@ -1,7 +1,10 @@
 package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.BadSetting;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
@@ -14,6 +17,8 @@ import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.net.port.PortAccess;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -39,8 +44,24 @@ public final class CraqService implements NodeService {
   @Override
   public Config complete(Config config, NodeSettings node) {
     return node.roles().contains(name())
-        ? config
+        ? withCertificate(config)
         : config.withValue("troupe.craq.hold-chains", ConfigValueFactory.fromAnyRef(false));
+  }
+
+  /** A port beyond loopback shows the node's, and so takes no secret in the clear by default. */
+  private static Config withCertificate(Config config) {
+    try {
+      PortAccess port = PortAccess.of(config, MemcachedSettings.SECTION);
+      return NodeContext.certificateForClients(config)
+          .filter(own -> port.tls().isEmpty() && !port.address().isLoopbackAddress())
+          .map(
+              own ->
+                  Map.of("certificate", own.certificate().toString(), "key", own.key().toString()))
+          .map(keys -> ConfigFactory.parseMap(keys).atPath(port.section()).withFallback(config))
+          .orElse(config);
+    } catch (ConfigException e) {
+      throw new BadSetting(e.getMessage());
+    }
   }
 
   @Override

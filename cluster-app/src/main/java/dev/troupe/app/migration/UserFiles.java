@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What a node's files from before release 0.6 say about its users. */
+/** What a node's files of earlier releases say about its users. */
 public final class UserFiles {
   private static final String NEW_JOURNAL = "users.new-journal";
 
@@ -25,8 +25,8 @@ public final class UserFiles {
     return Files.notExists(data.resolve(NEW_JOURNAL));
   }
 
-  /** Where release 0.5 noted what had become of a seed file's users. */
-  public static Path changesBeside(Path seedFile) {
-    return Path.of(seedFile + ".changes");
+  /** Where release 0.6 noted by default what had become of a seed file's users. */
+  public static Path seedChangesIn(Path data) {
+    return data.resolve("users.seed.changes");
   }
 }

@@ -63,10 +63,13 @@ public record NodeContext(NodeSettings settings, ClusterNode member) {
   }
 
   public Consumer<ChannelPipeline> clientTls(String port, Optional<Path> ca) throws BadTlsFile {
-    SettingsReader in = new SettingsReader(system().settings().config());
+    Config config = system().settings().config();
+    SettingsReader in = new SettingsReader(config);
     Optional<PemFiles> files =
         in.redisTls().map(own -> new PemFiles(own.certificate(), own.key(), ca));
-    boolean required = in.bool("redis-tls.required") || in.clients().tlsRequired();
+    boolean beyondLoopback = !settings.clientHost(false).equals(settings.bindHost());
+    boolean byDefault = beyondLoopback && config.getBoolean(PortAccess.DEFAULTS + ".tls-required");
+    boolean required = in.redisTlsRequired().orElse(byDefault) || in.clients().tlsRequired();
     return files.isPresent()
         ? ClientPortTls.askingForCertificates(port, files.get(), required)
         : connection -> {};

@@ -18,6 +18,7 @@ import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.cluster.PrivateFolder;
+import dev.troupe.journal.OpenFolder;
 import dev.troupe.shards.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,6 @@ public final class NodeProcess {
     try (LockFile lock = lockFolder(settings.data());
         PortClaim ports = PortClaim.of(config, settings)) {
       openLog(settings);
-      PrivateFolder.warnIfOpen(settings.data());
       checkParts(config, settings);
       NodeSettings placed = settings.votes() ? settings : NodeSettings.of(ports.config());
       checkPorts(placed);
@@ -116,6 +116,7 @@ public final class NodeProcess {
 
   private static void openLog(NodeSettings settings) throws IOException {
     Path folder = Files.createDirectories(settings.data().resolve("log"));
+    OpenFolder.close(folder);
     System.setProperty("troupe.log.folder", folder.toString());
     System.setProperty("troupe.log.older.files", Integer.toString(settings.log().files() - 1));
     System.setProperty("troupe.log.file.bytes", Long.toString(settings.log().fileBytes()));

@@ -93,9 +93,11 @@ public final class ClusterUsers {
   public static ClusterUsers start(ActorSystem<?> system, UserHost host, Path data)
       throws IOException {
     Config config = system.settings().config();
-    SeedFile seedFile =
-        SeedFile.read(
-            config.getString(SeedFile.SETTING), config.getString(SeedFile.FOLDER_SETTING), data);
+    String notes = config.getString(SeedFile.FOLDER_SETTING);
+    if (notes.isEmpty() && !host.votes()) { // it founds no group, so its note may go with its data
+      notes = data.toString();
+    }
+    SeedFile seedFile = SeedFile.read(config.getString(SeedFile.SETTING), notes, data);
     UserList seed = seedFile.list();
     TroupeJournal.get(system); // a damaged one ends the start, rather than the actor
     PortUsers ports = new PortUsers(Users.get(system), data);
@@ -195,7 +197,7 @@ public final class ClusterUsers {
 
   private List<String> notes(UserChange change) {
     if (change.kind() != UserChange.Kind.ADD && !change.kind().isOfRestore()) {
-      return seedFile.warningFor(change.users().get(0).name()).stream().toList();
+      return seedFile.warning().stream().toList();
     }
     return change.users().stream()
         .filter(user -> change.kind() == UserChange.Kind.ADD && !user.tag().isEmpty())

@@ -44,44 +44,60 @@ final class SeedFile {
 
   private final Path file;
   private final Path changesFile;
-  private final boolean outlivesData;
   private final UserList original;
   private UserList current;
 
-  private SeedFile(Path file, String folder, Path data, UserList original) {
+  /** The list that a start without any data would find. */
+  private UserList noted;
+
+  private volatile Optional<String> trouble = Optional.empty();
+
+  private SeedFile(Path file, Path changesFile, UserList original) {
     this.file = file;
-    this.outlivesData = !folder.isEmpty();
-    this.changesFile = (outlivesData ? Path.of(folder) : data).toAbsolutePath().resolve(CHANGES);
+    this.changesFile = changesFile;
     this.original = original;
     this.current = original;
+    this.noted = original;
   }
 
   /** Takes the values of the two settings, which may be empty, and the node's folder. */
   static SeedFile read(String name, String folder, Path data) throws IOException {
+    Path file = Path.of(name).toAbsolutePath();
+    Path beside = Path.of(file + ".changes");
+    Path changes = folder.isEmpty() ? beside : Path.of(folder, CHANGES).toAbsolutePath();
     if (name.isEmpty()) {
-      return new SeedFile(Path.of(name), folder, data, UserList.BLANK);
-    } else if (!folder.isEmpty()
-        && !(Files.isDirectory(Path.of(folder)) && Files.isWritable(Path.of(folder)))) {
-      throw new IOException(
-          folder + " is no folder that the node may write; see " + FOLDER_SETTING);
+      return new SeedFile(file, changes, UserList.BLANK);
     }
-    Path reading = Path.of(name);
+    Path reading = file;
+    SeedFile seed;
     try {
-      SeedFile seed = new SeedFile(reading, folder, data, UserList.seed(Files.readString(reading)));
-      for (Path noted : List.of(seed.changesFile, UserFiles.changesBeside(seed.file))) {
-        reading = noted;
-        if (Files.exists(noted)) {
-          Changes changes = UserJson.read(Files.readString(noted), Changes.class);
-          if (changes.seed() == seed.original.id()) {
-            seed.current = seed.listOf(changes.state());
-            break;
-          }
-        }
+      seed = new SeedFile(file, changes, UserList.seed(Files.readString(file)));
+      for (Path note : List.of(changes, UserFiles.seedChangesIn(data), beside)) {
+        reading = note;
+        seed.take(note);
       }
-      return seed;
     } catch (IOException | IllegalArgumentException e) {
       throw new IOException(
           "cannot read the users in " + reading + ": " + e.getMessage() + "; see " + SETTING, e);
+    }
+    if (!Files.isDirectory(changes.getParent()) || !Files.isWritable(changes.getParent())) {
+      throw new IOException(
+          "the node cannot write to %s, so a replaced secret of %s would be valid again after a loss of all data; name a folder that outlives the data as %s"
+              .formatted(changes.getParent(), file, FOLDER_SETTING));
+    }
+    seed.note();
+    return seed;
+  }
+
+  /** Of several notes, the one that knows most withdrawals holds. */
+  private void take(Path note) throws IOException {
+    if (Files.exists(note)) {
+      Changes changes = UserJson.read(Files.readString(note), Changes.class);
+      if (changes.seed() == original.id()) {
+        UserList list = listOf(changes.state());
+        current = current.equals(original) ? list : UserRules.seeded(current, list);
+        noted = note.equals(changesFile) ? list : noted;
+      }
     }
   }
 
@@ -90,13 +106,9 @@ final class SeedFile {
     return current;
   }
 
-  /** The warning for an administrator who ends a secret or a right of this user. */
-  Optional<String> warningFor(String user) {
-    return outlivesData || !original.state().byName().containsKey(user)
-        ? Optional.empty()
-        : Optional.of(
-            "if the cluster loses all its data, %s is again as in %s until a restore; %s on another disk prevents that"
-                .formatted(user, file, FOLDER_SETTING));
+  /** The warning for an administrator while this node cannot note a change. */
+  Optional<String> warning() {
+    return trouble;
   }
 
   private UserList listOf(UserState state) {
@@ -118,14 +130,16 @@ final class SeedFile {
       known = Withdrawals.between(original.users(), users, original.id()).and(known);
     }
     // A new cluster has made no change that is not on record.
-    UserList next = listOf(new UserState(users, known.withComplete(true)));
-    if (!next.equals(current)) {
-      current = next;
-      write(new Changes(original.id(), next.state()));
-    }
+    current = listOf(new UserState(users, known.withComplete(true)));
+    note();
   }
 
-  private void write(Changes changes) {
+  /** After a failure, the next list or the next start tries again. */
+  private void note() {
+    if (current.equals(noted)) {
+      return;
+    }
+    Changes changes = new Changes(original.id(), current.state());
     try {
       Path folder = changesFile.getParent();
       Path draft = Files.createTempFile(folder, "users", ".new"); // for its owner alone
@@ -134,16 +148,17 @@ final class SeedFile {
             draft, UserJson.write(changes), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         Files.move(draft, changesFile, StandardCopyOption.ATOMIC_MOVE);
         Disk.real().syncFolder(folder);
+        noted = current;
+        trouble = Optional.empty();
       } finally {
         Files.deleteIfExists(draft);
       }
     } catch (IOException e) {
-      LoggerFactory.getLogger(SeedFile.class)
-          .warn(
-              "cannot write {}: {}. If all data are lost, the first secrets in {} hold again until a restore",
-              changesFile,
-              e.toString(),
-              file);
+      trouble =
+          Optional.of(
+              "cannot write %s: %s; mend that and restart the node, or the first secrets in %s hold again after a loss of all data"
+                  .formatted(changesFile, e, file));
+      LoggerFactory.getLogger(SeedFile.class).warn("{}", trouble.get());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.app.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.net.users.User;
@@ -42,18 +43,61 @@ class SeedFileTest {
     assertThat(folder.resolve("users.seed.changes")).hasContent(beside);
   }
 
+  private UserList replaceFirstSecret(SeedFile seed) {
+    UserList both = after(seed.list(), Kind.NEW_SECRET, User.of("admin", "2"));
+    UserList second = after(both, Kind.DROP_OLD_SECRET, User.of("admin", ""));
+    seed.follow(second);
+    return second;
+  }
+
+  private Path firstSeed() throws IOException {
+    return Files.writeString(folder.resolve("users.seed"), new Credential("admin", "1").seed());
+  }
+
+  private void assertReplacedAfterALossOfAllData(Path file) throws IOException {
+    assertThat(SeedFile.read("" + file, "", data.resolve("empty")).list().users())
+        .containsExactly(User.administrator("admin", "2"));
+  }
+
   @Test
-  void withoutAFolderOfItsOwnTheNoteGoesToTheDataAndTheAdministratorIsWarned() throws IOException {
-    Path file =
-        Files.writeString(folder.resolve("users.seed"), new Credential("admin", "1").seed());
-    SeedFile seed = SeedFile.read("" + file, "", data);
-    seed.follow(after(seed.list(), Kind.NEW_SECRET, User.of("admin", "2")));
-    assertThat(data.toFile().list()).containsExactly("users.seed.changes");
-    assertThat(seed.warningFor("admin")).isPresent();
-    assertThat(seed.warningFor("ann")).isEmpty();
-    assertThat(read(file).warningFor("admin")).isEmpty();
+  void byDefaultAReplacedSecretStaysReplacedWithoutTheData() throws IOException {
+    Path file = firstSeed();
+    replaceFirstSecret(SeedFile.read("" + file, "", data));
+    assertReplacedAfterALossOfAllData(file);
+  }
+
+  @Test
+  void aNoteAmongTheDataMovesOutAtTheStartAndWinsOverAnOlderOne() throws IOException {
+    Path file = firstSeed();
+    SeedFile older = SeedFile.read("" + file, "", data);
+    older.follow(after(older.list(), Kind.NEW_SECRET, User.of("admin", "2")));
+    SeedFile among = SeedFile.read("" + file, "" + data, data);
+    among.follow(after(among.list(), Kind.DROP_OLD_SECRET, User.of("admin", "")));
+    SeedFile.read("" + file, "", data);
+    assertReplacedAfterALossOfAllData(file);
+  }
+
+  @Test
+  void aNodeThatCannotNoteChangesDoesNotStart() throws IOException {
+    Path file = firstSeed();
     assertThatThrownBy(() -> SeedFile.read("" + file, "" + folder.resolve("missing"), data))
         .hasMessageContaining(SeedFile.FOLDER_SETTING);
+    assumeTrue(folder.toFile().setWritable(false) && !Files.isWritable(folder), "root writes all");
+    assertThatThrownBy(() -> SeedFile.read("" + file, "", data))
+        .hasMessageContaining(SeedFile.FOLDER_SETTING);
+  }
+
+  @Test
+  void aNoteThatFailsIsToldAndTriedAgain() throws IOException {
+    Path file = firstSeed();
+    SeedFile seed = read(file);
+    Files.delete(otherDisk);
+    UserList list = replaceFirstSecret(seed);
+    assertThat(seed.warning()).isPresent();
+    Files.createDirectory(otherDisk);
+    seed.follow(list);
+    assertThat(seed.warning()).isEmpty();
+    assertThat(read(file).list().users()).isEqualTo(list.users());
   }
 
   @Test

@@ -53,6 +53,9 @@ final class Engine {
     Path folder = settings.writeAheadFolder();
     disk.createFolders(folder);
     disk.createFolders(settings.tablesFolder());
+    for (Path own : List.of(folder, settings.tablesFolder(), settings.snapshotsFolder())) {
+      OpenFolder.close(own);
+    }
     Tables tables =
         Tables.open(
             settings.tablesFolder(),

@@ -58,6 +58,7 @@ public final class SnapshotFolder {
   void save(Snapshot snapshot) throws IOException {
     Path folder = folderOf(snapshot.persistenceId());
     disk.createFolders(folder);
+    OpenFolder.close(root);
     Path file = fileOf(snapshot.persistenceId(), snapshot.sequence(), snapshot.timestamp());
     Path unnamed = folder.resolve(file.getFileName() + "." + temporary.incrementAndGet() + ".tmp");
     SnapshotFile.write(disk, unnamed, snapshot);

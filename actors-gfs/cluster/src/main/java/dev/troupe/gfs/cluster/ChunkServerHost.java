@@ -1,7 +1,6 @@
 package dev.troupe.gfs.cluster;
 
 import dev.troupe.cluster.ClusterNode;
-import dev.troupe.cluster.PrivateFolder;
 import dev.troupe.gfs.ChunkServer;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
@@ -13,6 +12,7 @@ import dev.troupe.gfs.disk.ChunkStore;
 import dev.troupe.gfs.disk.FolderFiles;
 import dev.troupe.journal.FolderLock;
 import dev.troupe.journal.JournalLockedException;
+import dev.troupe.journal.OpenFolder;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.Address;
@@ -150,7 +150,7 @@ final class ChunkServerHost {
     if (!folder.equals(usual.resolveSibling(folder.getFileName())) && !Files.isDirectory(folder)) {
       throw new IOException(folder + " is missing; mount its disk, or make the folder");
     }
-    PrivateFolder.warnIfOpen(folder);
+    OpenFolder.close(Files.createDirectories(folder));
     try {
       return FolderLock.hold(folder)::close;
     } catch (JournalLockedException taken) {

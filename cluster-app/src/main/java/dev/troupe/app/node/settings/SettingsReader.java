@@ -169,10 +169,18 @@ public final class SettingsReader {
             ? Optional.of(new PemFiles(certificate.get(), key.get(), Optional.empty()))
             : clients().tls().or(() -> tls().map(TlsFiles::forClients));
     require(
-        files.isPresent() || !bool("redis-tls.required"),
+        files.isPresent() || !redisTlsRequired().orElse(false),
         "redis-tls.required",
         "needs a certificate: redis-tls.certificate, or the node's own, tls.certificate");
     return files;
+  }
+
+  /** Empty for {@code auto}. */
+  public Optional<Boolean> redisTlsRequired() {
+    String key = "redis-tls.required";
+    return value(key, section::getString).equals("auto")
+        ? Optional.empty()
+        : Optional.of(bool(key));
   }
 
   /** Where this node listens; a port that moves is there only if a number is given. */

@@ -29,9 +29,11 @@ public final class NodeTls {
         return Optional.of(ClientTls.trusting(Path.of(node.getString("troupe.admin.tls.ca"))));
       }
       Optional<Path> common = file(node, CLIENTS + "certificate");
+      boolean usual = isOn(node, CLIENTS + "tls-required", true);
+      boolean hasTls = file(node, SECTION + "tls.certificate").isPresent();
       boolean required =
-          isOn(node, SECTION + "redis-tls.required", false)
-              || (common.isPresent() && isOn(node, CLIENTS + "tls-required", true));
+          isOn(node, SECTION + "redis-tls.required", usual && hasTls)
+              || (usual && common.isPresent());
       Optional<Path> shown = file(node, SECTION + "redis-tls.certificate").or(() -> common);
       return required
           ? Optional.of(ClientTls.trusting(file(node, SECTION + "tls.ca"), shown))
@@ -45,7 +47,9 @@ public final class NodeTls {
   }
 
   private static boolean isOn(Config node, String key, boolean byDefault) {
-    return node.hasPath(key) ? node.getBoolean(key) : byDefault;
+    return (node.hasPath(key) && !node.getString(key).equals("auto"))
+        ? node.getBoolean(key)
+        : byDefault;
   }
 
   private static Optional<Path> file(Config node, String key) {
