@@ -170,7 +170,7 @@ final class NettyPorts implements Ports, AutoCloseable {
 
     private void serve(Channel client, boolean admitted) {
       SocketChannel channel = (SocketChannel) client;
-      if (!admitted) {
+      if (!admitted || ClientPort.refusal(client, "guest " + guest, false).isPresent()) {
         var unused = channel.close();
         return;
       }

@@ -23,6 +23,10 @@ final class Access {
   private Access() {}
 
   static void check(HttpHeaders headers, ClientLogin login) {
+    Optional<String> refusal = login.refusal("Hrana");
+    if (refusal.isPresent()) {
+      throw new Refusal(FORBIDDEN, "FORBIDDEN", refusal.get());
+    }
     if (login.isDemanded()) {
       String shown = headers.get(HttpHeaderNames.AUTHORIZATION, "");
       if (!Authorization.of("Bearer", shown).map(login::byToken).orElse(false)) {
@@ -33,7 +37,7 @@ final class Access {
       }
       return;
     }
-    // Without a token all on this machine are let in, but not a web page in its user's browser.
+    // Without a token the allowed accounts are let in, but not a web page in its user's browser.
     if (BrowserGuard.PROGRAMS.refuses(name -> Optional.ofNullable(headers.get(name)))
         || BrowserGuard.isForeign(headers.get(HttpHeaderNames.HOST, ""))) {
       throw new Refusal(

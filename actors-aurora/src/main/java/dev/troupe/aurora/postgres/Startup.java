@@ -94,6 +94,10 @@ final class Startup {
           it.group(1).toLowerCase(Locale.ROOT).replace('-', '_'),
           it.group(2).replaceAll("\\\\(.)", "$1"));
     }
+    Optional<String> refusal = login.refusal("sql");
+    if (refusal.isPresent()) {
+      throw PgError.fatal("28000", refusal.get());
+    }
     if (shared.users().gate().isClosed(AuroraNode.ROLE)) {
       throw PgError.fatal("57P03", RestoreGate.WHY);
     }

@@ -57,7 +57,10 @@ public final class MemcachedPort implements AutoCloseable {
             users,
             port,
             (channel, admitted) -> {
-              if (users.gate().isClosed(CraqNode.ROLE)) {
+              var refusal = ClientPort.refusal(channel, "memcached", users.areRequired());
+              if (refusal.isPresent()) {
+                ClientPort.refuse(channel, "SERVER_ERROR " + refusal.get() + "\r\n");
+              } else if (users.gate().isClosed(CraqNode.ROLE)) {
                 ClientPort.refuse(channel, "SERVER_ERROR " + RestoreGate.WHY + "\r\n");
               } else if (admitted) {
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.audit.AuditEvent;
 import dev.troupe.net.audit.Origin;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.port.SecretFile;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Shares;
@@ -50,13 +51,15 @@ final class Logins implements SessionListener {
   private static final AttributeKey<Shares.Holding> PLACE = new AttributeKey<>();
 
   private final SftpSettings settings;
+  private final PortAccess access;
   private final Users users;
   private final Shares shares;
   private final Optional<byte[]> password;
 
-  Logins(SftpSettings settings, Users users, Shares shares) throws IOException {
+  Logins(SftpSettings settings, PortAccess access, Users users, Shares shares) throws IOException {
     this.shares = shares;
     this.settings = settings;
+    this.access = access;
     this.users = users;
     this.password =
         settings.passwordFile().isPresent()
@@ -117,8 +120,11 @@ final class Logins implements SessionListener {
   }
 
   private boolean admit(Session session, Optional<Login> user, boolean ownCredential) {
+    // Another account may have connected while there were users, and wait for the last to go.
+    boolean own = access.stranger(session.getLocalAddress(), session.getRemoteAddress()).isEmpty();
     BooleanSupplier isValid =
-        () -> user.map(it -> it.maySee("frangipani", "/")).orElse(ownCredential || isOpen());
+        () ->
+            user.map(it -> it.maySee("frangipani", "/")).orElse(ownCredential || (own && isOpen()));
     session.setAttribute(ADMITTED, new Admitted(user, isValid, users.audit()));
     return isValid.getAsBoolean();
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.net.Daemons;
-import dev.troupe.net.IpNetworks;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.port.SecretFile;
@@ -19,6 +19,7 @@ import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,7 +47,7 @@ public final class SftpServer implements AutoCloseable {
   private static final Daemons THREADS = new Daemons("frangipani-sftp");
 
   private final SftpSettings settings;
-  private final IpNetworks networks;
+  private final PortAccess access;
   private final ConnectionLimit limit;
   private final Users users;
   private final Path folderForHostKey;
@@ -65,14 +66,14 @@ public final class SftpServer implements AutoCloseable {
   private SftpServer(
       SftpSettings settings,
       InetSocketAddress address,
-      IpNetworks networks,
+      PortAccess access,
       Users users,
       Path folderForHostKey,
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> files)
       throws IOException {
     this.settings = settings;
-    this.networks = networks;
+    this.access = access;
     this.limit = new ConnectionLimit(SftpSettings.PATH + "max-sessions", settings.maxSessions());
     this.users = users;
     this.folderForHostKey = folderForHostKey;
@@ -118,7 +119,7 @@ public final class SftpServer implements AutoCloseable {
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
-    PortAccess access = PortAccess.plain(PortAccess.DEFAULTS).at(host);
+    PortAccess access = PortAccess.plain(PortAccess.DEFAULTS, settings.allowedAccounts()).at(host);
     return bind(
         settings, access, new Users(), port, folderForHostKey, sharedKeys, mountedAtFirstUse);
   }
@@ -152,7 +153,7 @@ public final class SftpServer implements AutoCloseable {
         new SftpServer(
             settings,
             new InetSocketAddress(address, port),
-            access.networks(),
+            access,
             users,
             folderForHostKey,
             sharedKeys,
@@ -207,10 +208,15 @@ public final class SftpServer implements AutoCloseable {
 
   private synchronized void serve(AsynchronousSocketChannel socket)
       throws IOException, InterruptedException {
+    Optional<String> stranger =
+        access.stranger(socket.getLocalAddress(), socket.getRemoteAddress());
     if (!listener.isOpen()
         || !users.areKnown()
-        || !networks.admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
+        || !access.networks().admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
       socket.close();
+    } else if (stranger.isPresent() && !settings.demandsAuthentication() && !users.areRequired()) {
+      AllowedAccounts.log("SFTP", stranger.get());
+      refuse(socket, stranger.get());
     } else if (users.gate().isClosed("frangipani")) {
       refuse(socket, RestoreGate.WHY);
     } else if (!limit.enter()) {
@@ -244,7 +250,7 @@ public final class SftpServer implements AutoCloseable {
       ssh =
           SshService.start(
               settings,
-              new Logins(settings, users, limit.shares()),
+              new Logins(settings, access, users, limit.shares()),
               keys,
               files,
               sockets,

@@ -3,8 +3,10 @@ package dev.troupe.frangipani.sftp;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.net.CheckedConfig;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The typed view of {@code troupe.frangipani.sftp}. */
@@ -14,7 +16,8 @@ public record SftpSettings(
     boolean sync,
     int maxSessions,
     int maxHandles,
-    Duration loginTimeLimit) {
+    Duration loginTimeLimit,
+    List<String> allowedAccounts) {
   static final String PATH = "troupe.frangipani.sftp.";
 
   /**
@@ -30,7 +33,8 @@ public record SftpSettings(
         config.getBoolean(PATH + "sync"),
         own.count("max-sessions", 1, Integer.MAX_VALUE),
         own.count("max-handles", 1, Integer.MAX_VALUE),
-        own.timer("login-time-limit"));
+        own.timer("login-time-limit"),
+        AllowedAccounts.namesIn(config));
   }
 
   /** Whether a client needs a key or the password, on loopback too. */

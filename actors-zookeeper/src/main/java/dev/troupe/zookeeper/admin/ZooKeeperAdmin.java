@@ -11,9 +11,6 @@ import dev.troupe.zookeeper.port.FourLetterWords;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -101,7 +98,7 @@ public final class ZooKeeperAdmin implements FourLetterWords {
   }
 
   @Override
-  public CompletionStage<String> answer(String word, InetAddress client) {
+  public CompletionStage<String> answer(String word, boolean trusted) {
     Optional<AdminCommand> known = AdminCommand.ofWord(word);
     if (known.isEmpty()) {
       String words =
@@ -112,21 +109,12 @@ public final class ZooKeeperAdmin implements FourLetterWords {
     if (command == AdminCommand.RUOK) {
       return completedFuture("imok");
     }
-    if (!command.isForOtherMachines() && !isOfThisMachine(client)) {
-      // Tools know this sentence.
-      return completedFuture(word + " is not executed because it is not in the whitelist.\n");
+    if (!command.isForOtherMachines() && !trusted) {
+      return completedFuture(FourLetterWords.notListed(word));
     }
     String notServing = command == AdminCommand.IS_READ_ONLY ? "null" : Survey.NOT_SERVING + "\n";
     return survey(command)
         .thenApply(survey -> survey.map(it -> Texts.of(command, it)).orElse(notServing));
-  }
-
-  private static boolean isOfThisMachine(InetAddress client) {
-    try {
-      return client.isLoopbackAddress() || NetworkInterface.getByInetAddress(client) != null;
-    } catch (SocketException unknown) {
-      return false;
-    }
   }
 
   /** Empty if the command needs a leader, and the member knows none. */

@@ -137,12 +137,17 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     int length = bytes.getInt(bytes.readerIndex());
     if (length < 0 || length > MAX_HANDSHAKE_BYTES) {
       phase = Phase.ENDING;
-      shared.answerWord(socket, bytes.readSlice(Integer.BYTES));
+      shared.answerWord(socket, bytes.readSlice(Integer.BYTES), login);
     } else if (bytes.readableBytes() >= Integer.BYTES + length) {
       ByteBuf frame = bytes.skipBytes(Integer.BYTES).readSlice(length);
       Optional<Handshake> handshake = RequestReader.handshake(frame);
       if (handshake.isEmpty()) {
         end("its handshake is malformed");
+        return;
+      }
+      Optional<String> refusal = shared.refusal(socket, login);
+      if (refusal.isPresent()) {
+        end(refusal.get());
         return;
       }
       if (!frame.isReadable()) {
@@ -152,9 +157,6 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       known = true;
       reading.waits(false);
       List<Id> ids = PortState.idsOf(socket);
-      if (ids.stream().anyMatch(id -> id.scheme().equals(Id.X509))) {
-        login.byOwnSecret();
-      }
       shared.server().tell(new ZooKeeperServer.Connect(this, handshake.get(), ids));
     }
   }

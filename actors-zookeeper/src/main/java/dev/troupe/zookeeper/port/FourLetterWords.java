@@ -1,6 +1,5 @@
 package dev.troupe.zookeeper.port;
 
-import java.net.InetAddress;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -8,6 +7,15 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 @FunctionalInterface
 public interface FourLetterWords {
-  /** The text to send before the connection ends. It must not block. */
-  CompletionStage<String> answer(String word, InetAddress client);
+  /**
+   * The text to send before the connection ends. It must not block.
+   *
+   * @param trusted whether the client may see paths and sessions past the ACLs, and reset counts
+   */
+  CompletionStage<String> answer(String word, boolean trusted);
+
+  /** ZooKeeper's refusal, which tools know. */
+  static String notListed(String word) {
+    return word + " is not executed because it is not in the whitelist.\n";
+  }
 }

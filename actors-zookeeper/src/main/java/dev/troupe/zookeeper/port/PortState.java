@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.port;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperServer;
@@ -16,6 +17,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -23,7 +25,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 record PortState(
     ActorRef<ZooKeeperServer.Command> server,
     ZooKeeperSettings settings,
-    FourLetterWords words,
+    WordGate words,
     Budget requests,
     Budget replies,
     EventBacklog.Room events) {
@@ -42,12 +44,28 @@ record PortState(
     }
   }
 
+  /**
+   * Takes a client's certificate as its login. Tells why it is turned away, if it is another
+   * account of this machine and has no other way to log in.
+   */
+  Optional<String> refusal(ChannelHandlerContext socket, ClientLogin login) {
+    if (idsOf(socket).stream().anyMatch(id -> id.scheme().equals(Id.X509))) {
+      login.byOwnSecret();
+      return Optional.empty();
+    }
+    return settings.users().isEmpty()
+            && settings.superUsers().isEmpty()
+            && settings.saslUsers().isEmpty()
+        ? login.refusal("ZooKeeper")
+        : Optional.empty();
+  }
+
   private static InetAddress hostOf(ChannelHandlerContext socket) {
     return ((InetSocketAddress) socket.channel().remoteAddress()).getAddress();
   }
 
   /** Answers four bytes that are no length of a handshake, if they are a word, and closes. */
-  void answerWord(ChannelHandlerContext socket, ByteBuf four) {
+  void answerWord(ChannelHandlerContext socket, ByteBuf four, ClientLogin login) {
     String word = four.toString(US_ASCII);
     if (!word.matches("[a-z]{4}")) {
       var unused = socket.close();
@@ -57,7 +75,7 @@ record PortState(
     socket.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     var unused =
         words
-            .answer(word, hostOf(socket))
+            .answer(word, socket.channel(), login, refusal(socket, login))
             .exceptionally(failure -> "This member does not answer: " + failure.getMessage() + "\n")
             .thenAccept(
                 text -> {

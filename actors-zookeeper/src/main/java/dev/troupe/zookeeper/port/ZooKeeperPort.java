@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import com.typesafe.config.Config;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
@@ -41,7 +42,7 @@ public final class ZooKeeperPort implements AutoCloseable {
   public static ZooKeeperPort bind(ZooKeeperMember member, String host, int port)
       throws IOException {
     FourLetterWords ruok =
-        (word, client) -> CompletableFuture.completedFuture(word.equals("ruok") ? "imok" : "");
+        (word, trusted) -> CompletableFuture.completedFuture(word.equals("ruok") ? "imok" : "");
     return bind(member, host, port, ruok, connection -> {});
   }
 
@@ -65,8 +66,9 @@ public final class ZooKeeperPort implements AutoCloseable {
     if (address.isUnresolved()) {
       throw new IOException("ZooKeeper's port cannot be opened: the host " + host + " is unknown");
     }
+    Config config = member.system().settings().config();
     PortAccess access =
-        PortAccess.of(member.system().settings().config(), "troupe.zookeeper")
+        PortAccess.of(config, "troupe.zookeeper")
             .with(host, settings.allowedNetworks().networks(), settings.maxConnections());
     if (!address.getAddress().isLoopbackAddress()
         && !settings.restrictsClients()
@@ -81,7 +83,11 @@ public final class ZooKeeperPort implements AutoCloseable {
         new PortState(
             member.server(),
             settings,
-            words,
+            new WordGate(
+                words,
+                access.accounts(),
+                config.getStringList("troupe.zookeeper.public-words"),
+                settings.authRequired()),
             new Budget(room),
             new Budget(room),
             new EventBacklog.Room(settings.maxWatchBytes()));

@@ -8,7 +8,6 @@ import dev.troupe.zookeeper.TestEnsemble;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +114,7 @@ class ZooKeeperAdminTest {
         .allSatisfy((key, value) -> assertThat(key + " " + value).matches("zk_\\w+ [\\w.-]+"));
     ZooKeeperAdmin more =
         new ZooKeeperAdmin(ensemble.system(0), ensemble.member(0), () -> Map.of("tiny", 2e-4));
-    CompletionStage<String> text = more.answer("mntr", InetAddress.getLoopbackAddress());
+    CompletionStage<String> text = more.answer("mntr", true);
     assertThat(text.toCompletableFuture().join()).containsAnyOf("zk_tiny\t0.0002\n", NOT_SERVING);
     assertThat(pairs(ask(1, "conf"), "="))
         .containsEntry("clientPort", "" + ports.get(1).port())
@@ -148,11 +147,10 @@ class ZooKeeperAdminTest {
   @Order(2)
   void otherMachinesLearnNoPathSessionOrAddressAndResetNothing() throws Exception {
     long before = received();
-    InetAddress other = InetAddress.getByAddress(new byte[] {(byte) 203, 0, 113, 7});
     List<String> refused = new ArrayList<>();
     for (AdminCommand command : AdminCommand.values()) {
       for (String word : command.word().stream().toList()) {
-        String text = admins.get(0).answer(word, other).toCompletableFuture().join();
+        String text = admins.get(0).answer(word, false).toCompletableFuture().join();
         assertThat(text).as(word).doesNotContain("secret", session, "127.0.0.1", folder.toString());
         if (text.contains("not in the whitelist")) {
           refused.add(word);

@@ -10,6 +10,7 @@ import dev.troupe.app.ops.admin.AdminTunnel;
 import dev.troupe.app.ops.admin.LoginFile;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.LocalOptions;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +31,9 @@ final class PageCommand extends BaseCommand {
       paramLabel = "N",
       description = "The port to forward (default: any that is free).")
   private int port;
+
+  @Option(names = "--open", description = "Forward for every account of this machine.")
+  private boolean open;
 
   @Override
   public Integer call() throws IOException {
@@ -52,7 +56,8 @@ final class PageCommand extends BaseCommand {
                   .page());
       return ExitCode.OK;
     }
-    try (AdminTunnel tunnel = new AdminTunnel(cluster.places(), port, err()::println)) {
+    AllowedAccounts accounts = open ? AllowedAccounts.ALL : AllowedAccounts.OWN;
+    try (AdminTunnel tunnel = new AdminTunnel(cluster.places(), port, accounts, err()::println)) {
       println("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
       if (cluster.remote().orElseThrow().isLogin()) {
         err()

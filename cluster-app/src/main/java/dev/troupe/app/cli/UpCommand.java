@@ -107,6 +107,13 @@ final class UpCommand extends BaseCommand {
       description = "A file with the Redis password in its first line (default: no password).")
   private Path passwordFile;
 
+  @Option(
+      names = "--open",
+      description =
+          "Admit every account of this machine, not only yours. It is written into the folder's "
+              + "troupe.conf. Running nodes are restarted for it.")
+  private boolean open;
+
   @Mixin private JavaOptions javaOptions;
 
   @Option(
@@ -144,6 +151,10 @@ final class UpCommand extends BaseCommand {
       addRoles(cluster.file());
       file.write();
       NodeConfigWriter.writeCommonIfMissing(cluster.file());
+      if (open && !NodeConfigWriter.isOpen(file)) {
+        stopRunning(cluster.file(), "admit every account");
+        NodeConfigWriter.open(file);
+      }
       if (!detach) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endNodes(cluster), "troupe-down"));
       }
@@ -171,15 +182,19 @@ final class UpCommand extends BaseCommand {
     if (AddedRoles.read(file.data()).containsAll(with)) {
       return;
     }
+    stopRunning(file, "add " + String.join(", ", with));
+    AddedRoles.add(file.data(), with);
+  }
+
+  private void stopRunning(ClusterFile file, String purpose) {
     List<ProcessHandle> running =
         file.ownPlaces().stream().map(LocalCluster::process).flatMap(Optional::stream).toList();
     if (!running.isEmpty()) {
       PrintWriter err = err();
-      err.println("restarting the running nodes to add " + String.join(", ", with));
+      err.println("restarting the running nodes to " + purpose);
       err.flush();
       Processes.stop(running, STOP_LIMIT);
     }
-    AddedRoles.add(file.data(), with);
   }
 
   private void takeOver(ClusterFile before, ClusterFile now) throws IOException {

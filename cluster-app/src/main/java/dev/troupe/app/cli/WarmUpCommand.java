@@ -75,7 +75,7 @@ final class WarmUpCommand implements Callable<Integer> {
     Place place = file.places().get(0);
     file.write();
     NodeConfigWriter.write(file, place);
-    // This node has no TLS, and root may be its user: it must not run other accounts' jobs.
+    // Root may be this node's user, so it runs no jobs.
     Files.writeString(
         data.resolve(NodeConfigWriter.COMMON_FILE),
         "troupe.node.roles = [store, gfs, frangipani, zookeeper]\ntroupe.gfs.replication = 1\n");

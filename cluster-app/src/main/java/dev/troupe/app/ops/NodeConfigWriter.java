@@ -1,13 +1,19 @@
 package dev.troupe.app.ops;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigResolveOptions;
+import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ops.local.AddedRoles;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.cluster.PrivateFolder;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +44,29 @@ public final class NodeConfigWriter {
       Disk.replace(file, SettingsTemplate.text());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether the common file admits every account of the machine. */
+  public static boolean isOpen(ClusterFile cluster) {
+    try {
+      Config common = ConfigFiles.parse(cluster.data().resolve(COMMON_FILE));
+      return AllowedAccounts.namesIn(
+              common.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)))
+          .contains("*");
+    } catch (ConfigException e) {
+      throw CommandFailure.usage(e.getMessage());
+    }
+  }
+
+  /** Makes it so by a last line, which overrides an earlier list. */
+  public static void open(ClusterFile cluster) throws IOException {
+    Path file = cluster.data().resolve(COMMON_FILE);
+    String line = "\n# Written by `troupe up --open`.\n" + AllowedAccounts.SETTING + " = [\"*\"]\n";
+    if (TextFiles.isWide(file)) {
+      Disk.replace(file, TextFiles.read(file) + line);
+    } else { // in place, so that the file keeps its mode and its links
+      Files.writeString(file, line, StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
     }
   }
 

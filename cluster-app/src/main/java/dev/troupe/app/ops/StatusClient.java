@@ -1,17 +1,23 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.client.AccountRefused;
 import dev.troupe.app.ops.client.NodeRoutes;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -86,8 +92,9 @@ public final class StatusClient {
 
   private List<Optional<JsonNode>> answers(List<Place> places) {
     CompletableFuture<Void> spoken = new CompletableFuture<>();
+    Queue<AccountRefused> refusals = new ConcurrentLinkedQueue<>();
     List<CompletableFuture<Optional<JsonNode>>> answers =
-        places.stream().map(place -> ask(place, spoken)).toList();
+        places.stream().map(place -> ask(place, spoken, refusals)).toList();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]));
     CompletableFuture.anyOf(all, spoken)
@@ -95,16 +102,31 @@ public final class StatusClient {
         .join();
     if (spoken.isDone()) {
       all.completeOnTimeout(null, LIMIT.toMillis(), TimeUnit.MILLISECONDS).join();
+    } else if (!refusals.isEmpty()) {
+      throw new CommandFailure(ExitCode.FAILED, refusals.peek().getMessage());
     }
     return answers.stream().map(answer -> answer.getNow(Optional.empty())).toList();
   }
 
-  private CompletableFuture<Optional<JsonNode>> ask(Place place, CompletableFuture<Void> spoken) {
-    return CompletableFuture.supplyAsync(
-            () ->
-                NodeRoutes.get(place, "/status", FIRST_LIMIT.plus(LIMIT))
-                    .filter(StatusClient::isNode),
-            ASKING)
+  private static Optional<JsonNode> status(Place place, Queue<AccountRefused> refusals) {
+    try {
+      return Optional.of(NodeRoutes.read(place, "/status", FIRST_LIMIT.plus(LIMIT)))
+          .filter(StatusClient::isNode);
+    } catch (AccountRefused refused) {
+      // If the folder is ours, another account's cluster merely has the same ports.
+      if (place.name().isEmpty()
+          || !(Files.notExists(place.data()) || Files.isWritable(place.data()))) {
+        refusals.add(refused);
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private CompletableFuture<Optional<JsonNode>> ask(
+      Place place, CompletableFuture<Void> spoken, Queue<AccountRefused> refusals) {
+    return CompletableFuture.supplyAsync(() -> status(place, refusals), ASKING)
         .exceptionally(unanswered -> Optional.empty())
         .whenComplete(
             (answer, never) -> {

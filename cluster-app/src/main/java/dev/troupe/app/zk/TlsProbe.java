@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientTls;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -54,15 +55,18 @@ record TlsProbe(String prefix, Optional<ClientTls> tls) {
       boolean hangsUp =
           (e instanceof SSLException || e instanceof SocketException)
               && !String.valueOf(e.getMessage()).contains("alert");
-      return hangsUp && answersPlainText(server).orElse(false)
+      return hangsUp && ruok(server).filter(TlsProbe::isPlainText).isPresent()
           ? Optional.of("does not speak TLS")
           : Optional.empty();
     }
   }
 
   private Optional<String> withoutTls(InetSocketAddress server) {
-    if (answersPlainText(server).orElse(true)) {
-      return Optional.empty();
+    Optional<String> answer = ruok(server);
+    if (answer.map(TlsProbe::isPlainText).orElse(true)) {
+      return answer
+          .filter(text -> text.contains(AllowedAccounts.SETTING))
+          .map(why -> "turns this account away: " + why.strip());
     }
     try {
       shakeHands(ClientTls.ofSystem(), server);
@@ -82,18 +86,24 @@ record TlsProbe(String prefix, Optional<ClientTls> tls) {
    * Even a server without a leader, or with the word switched off, answers it with letters. Empty
    * if the server is absent or silent.
    */
-  private static Optional<Boolean> answersPlainText(InetSocketAddress server) {
+  private static Optional<String> ruok(InetSocketAddress server) {
     int limit = (int) PROBE_LIMIT.toMillis();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), limit);
       socket.setSoTimeout(limit);
+      byte[] first = new byte[512];
       // With the line's end it is as long as the header that TLS waits for.
       socket.getOutputStream().write("ruok\n".getBytes(US_ASCII));
-      return Optional.of(Character.isLetter(socket.getInputStream().read()));
+      return Optional.of(
+          new String(first, 0, Math.max(0, socket.getInputStream().read(first)), US_ASCII));
     } catch (IOException e) {
       boolean reset = e instanceof SocketException && !(e instanceof ConnectException);
-      return reset ? Optional.of(false) : Optional.empty();
+      return reset ? Optional.of("") : Optional.empty();
     }
+  }
+
+  private static boolean isPlainText(String answer) {
+    return !answer.isEmpty() && Character.isLetter(answer.charAt(0));
   }
 
   private static boolean isDistrust(IOException failure) {

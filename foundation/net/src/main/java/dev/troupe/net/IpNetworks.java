@@ -72,6 +72,11 @@ public record IpNetworks(List<IpRange> ranges) {
     if (isEmpty() || List.of(own, NetUtil.LOCALHOST4, NetUtil.LOCALHOST6).contains(client)) {
       return true;
     }
+    return contain(client);
+  }
+
+  /** Whether the list names the address. */
+  public boolean contain(InetAddress client) {
     IpRange address = IpRange.of(client.getAddress());
     return ranges.stream().anyMatch(range -> range.covers(address));
   }

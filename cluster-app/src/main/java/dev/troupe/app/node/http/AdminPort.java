@@ -64,19 +64,20 @@ public final class AdminPort {
         .bindFlow(
             HttpLogins.withShares(
                 settings,
-                (HttpRequest given) -> {
-                  HttpRequest request = asLocal(given, node.self());
-                  if (hasCertificate(request)) {
-                    return all.answer(request);
-                  }
-                  return isAdmitted(request, clients.networks())
-                      ? logins.answer(request, forUsers)
-                      : LongCalls.refuse(
-                          system,
-                          request,
-                          403,
-                          "this machine is not in troupe.clients.allowed-networks");
-                }));
+                () ->
+                    (HttpRequest given) -> {
+                      HttpRequest request = asLocal(given, node.self());
+                      if (hasCertificate(request)) {
+                        return all.answer(request);
+                      }
+                      return isAdmitted(request, clients.networks())
+                          ? logins.answer(request, forUsers)
+                          : LongCalls.refuse(
+                              system,
+                              request,
+                              403,
+                              "this machine is not in troupe.clients.allowed-networks");
+                    }));
   }
 
   /** A wrong certificate still ends the handshake. */

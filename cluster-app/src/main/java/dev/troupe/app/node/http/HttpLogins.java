@@ -20,13 +20,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.pattern.Patterns;
@@ -75,11 +75,13 @@ public final class HttpLogins {
 
   /** Serves a port's connections, and counts each towards the share of the user who logs in. */
   static Flow<HttpRequest, HttpResponse, ?> withShares(
-      ServerSettings port, Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
+      ServerSettings port,
+      Supplier<Function<HttpRequest, CompletionStage<HttpResponse>>> ofConnection) {
     Shares shares = new Shares(port.getMaxConnections(), "connections of this port");
     return Flow.fromMaterializer(
         (materializer, attributes) -> {
           Shares.Holding place = shares.open();
+          var routes = ofConnection.get();
           return Flow.of(HttpRequest.class)
               .mapAsync(1, request -> routes.apply(request.addAttribute(PLACE, place)))
               .watchTermination(
@@ -148,11 +150,11 @@ public final class HttpLogins {
         .or(() -> Authorization.of("Bearer", header).map(secret -> new Credential("", secret)));
   }
 
-  private static InetSocketAddress client(HttpRequest request) {
+  /** Null if the request does not tell it. */
+  static InetSocketAddress client(HttpRequest request) {
     return request
         .getAttribute(AttributeKeys.remoteAddress)
-        .flatMap(RemoteAddress::getAddress)
-        .map(address -> new InetSocketAddress(address, 0))
+        .flatMap(from -> from.getAddress().map(host -> new InetSocketAddress(host, from.getPort())))
         .orElse(null);
   }
 

@@ -70,7 +70,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeHttp {
 
-  /** Whatever the node's other ports listen at: this one has no password. */
+  /** Whatever the node's other ports listen at: this one has no TLS. */
   public static final String HOST = Ports.HTTP_HOST;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeHttp.class);
@@ -135,12 +135,14 @@ public final class NodeHttp {
   public static NodeHttp start(RunningNode node, ClusterUsers users) throws Exception {
     NodeHttp http = new NodeHttp(node, users);
     int port = node.settings().httpPort();
+    HttpAccounts accounts = new HttpAccounts(node.system(), http.logins, port, http::answer);
     var own =
         Http.get(node.system())
             .newServerAt(HOST, port)
             .bindFlow(
                 HttpLogins.withShares(
-                    ServerSettings.create(node.system().settings().config()), http::answer));
+                    ServerSettings.create(node.system().settings().config()),
+                    accounts::forConnection));
     http.bindings.add(PortBinding.await(own, "port %s (troupe.node.ports.http)".formatted(port)));
     var monitoring = MonitoringSettings.of(node.system().settings().config(), node.settings());
     if (monitoring.isPresent()) {

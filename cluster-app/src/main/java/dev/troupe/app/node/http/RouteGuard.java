@@ -10,8 +10,8 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may use a service's route: every account of the machine, or those that know its secret. A
- * user whom the route permits always may.
+ * Who may use a service's route: all whom the port admits, or those that know its secret. A user
+ * whom the route permits always may.
  */
 public final class RouteGuard {
   private RouteGuard() {}

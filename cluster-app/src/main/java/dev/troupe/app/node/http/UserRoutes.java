@@ -10,6 +10,7 @@ import dev.troupe.app.node.http.LongCalls.Call;
 import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.UsersClient;
+import dev.troupe.net.peer.AllowedAccounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,9 +65,11 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
     if (changed.first()) {
       notes.add("clients must log in from now on; passwords in the nodes' settings stay valid");
     }
-    if (changed.first() && node.settings().tls().isEmpty()) {
+    if (changed.first()
+        && node.settings().tls().isEmpty()
+        && !AllowedAccounts.namesIn(node.system().settings().config()).isEmpty()) {
       notes.add(
-          "without troupe.node.tls, every account of this machine can still use the cluster and data ports, with all rights");
+          "without troupe.node.tls, the accounts in troupe.allowed-accounts can still use the cluster and data ports, with all rights");
     }
     call.answer(Map.of(UsersClient.NAME, changed.users(), "notes", notes));
   }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.http.HttpPortSettings;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.port.PortAccess;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +33,9 @@ public record MonitoringSettings(HttpPortSettings http, int port) {
     String host = in.optionalText("monitoring.host").orElse(node.bindHost());
     int most = in.integer("monitoring.max-connections", 1, 10_000);
     Duration limit = in.duration("monitoring.time-limit", Duration.ofMillis(100));
-    PortAccess access = PortAccess.plain("troupe.node.monitoring").with(host, networks.get(), most);
+    PortAccess access =
+        PortAccess.plain("troupe.node.monitoring", AllowedAccounts.namesIn(config))
+            .with(host, networks.get(), most);
     return Optional.of(
         new MonitoringSettings(new HttpPortSettings(access, limit, limit, limit), port));
   }

@@ -4,6 +4,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.client.NodeRoutes;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,14 +28,17 @@ public final class AdminTunnel implements Closeable {
   private static final Duration SILENCE = Duration.ofSeconds(90);
 
   private final List<Place> nodes;
+  private final AllowedAccounts accounts;
   private final Consumer<String> warn;
   private final ServerSocket server;
   private final Semaphore connections = new Semaphore(MOST_CONNECTIONS);
   private volatile int current;
 
   /** Listens at the port, or at any free one for 0. */
-  public AdminTunnel(List<Place> nodes, int port, Consumer<String> warn) throws IOException {
+  public AdminTunnel(List<Place> nodes, int port, AllowedAccounts accounts, Consumer<String> warn)
+      throws IOException {
     this.nodes = nodes;
+    this.accounts = accounts;
     this.warn = warn;
     this.server = new ServerSocket(port, 0, InetAddress.getAllByName(Place.LOOPBACK)[0]);
   }
@@ -54,7 +58,7 @@ public final class AdminTunnel implements Closeable {
 
   private void forward(Socket browser) {
     try (browser;
-        Socket node = connect()) {
+        Socket node = connect(browser)) {
       node.setSoTimeout((int) SILENCE.toMillis());
       StatusClient.ASKING.execute(() -> copy(browser, node));
       copy(node, browser);
@@ -66,7 +70,13 @@ public final class AdminTunnel implements Closeable {
   }
 
   /** Stays with a node for as long as it answers. */
-  private Socket connect() throws IOException {
+  private Socket connect(Socket browser) throws IOException {
+    if (accounts
+        .refusalOfClient(browser.getLocalSocketAddress(), browser.getRemoteSocketAddress())
+        .isPresent()) {
+      throw new IOException(
+          "turned away a connection that is not this account's; --open admits all");
+    }
     List<String> reasons = new ArrayList<>();
     int first = current;
     for (int i = 0; i < nodes.size(); i++) {

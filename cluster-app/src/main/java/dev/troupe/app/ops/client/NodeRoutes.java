@@ -94,10 +94,23 @@ public final class NodeRoutes {
     }
   }
 
-  /** The same, or the reason. */
+  private static String refusalOfAccount(HttpURLConnection http) throws IOException {
+    return http.getResponseCode() == HttpURLConnection.HTTP_OK
+        ? null
+        : http.getHeaderField(AccountRefused.HEADER);
+  }
+
+  /** The same as {@link #get}, or the reason. */
   public static JsonNode read(Place node, String path, Duration limit) throws IOException {
     boolean logsIn = node.remote().filter(RemoteAccess::isLogin).isPresent();
     HttpURLConnection http = logsIn ? open(node, path, limit) : openWithoutUser(node, path, limit);
+    if (!logsIn && refusalOfAccount(http) != null) { // it may still be a user
+      http.disconnect();
+      http = open(node, path, limit);
+      if (refusalOfAccount(http) != null) {
+        throw new AccountRefused(address(node), refusalOfAccount(http));
+      }
+    }
     if (logsIn && http.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
       try (InputStream refusal = http.getErrorStream()) {
         throw new CommandFailure(

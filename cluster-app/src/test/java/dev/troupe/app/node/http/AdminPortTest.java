@@ -17,6 +17,7 @@ import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.admin.AdminFile;
 import dev.troupe.app.ops.admin.AdminTunnel;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientTls;
 import dev.troupe.testing.Await;
 import java.io.IOException;
@@ -126,7 +127,8 @@ public class AdminPortTest {
         "Authorization: Basic "
             + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8))
             + "\r\n";
-    try (AdminTunnel tunnel = new AdminTunnel(cluster.places(), 0, warning -> {})) {
+    try (AdminTunnel tunnel =
+        new AdminTunnel(cluster.places(), 0, AllowedAccounts.OWN, warning -> {})) {
       new Thread(
               new FutureTask<Void>(
                   () -> {

@@ -3,6 +3,7 @@ package dev.troupe.net.http;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.audit.Audit;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.restore.RestoreGate;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -145,6 +147,8 @@ public final class HttpPort implements AutoCloseable {
       socket.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
       return CompletableFuture.completedFuture(Done.done());
     }
+    Optional<String> stranger =
+        settings.access().stranger(socket.localAddress(), socket.remoteAddress());
     var connection =
         new HttpConnection(
             system, settings, socket.remoteAddress().getAddress(), limit::isCrowded, shares);
@@ -159,10 +163,10 @@ public final class HttpPort implements AutoCloseable {
             http,
             request ->
                 protocol.isPublic()
-                    ? protocol.answer(request, connection)
+                    ? unlessStranger(stranger, request, () -> protocol.answer(request, connection))
                     : Users.get(system)
                         .whenKnown()
-                        .thenCompose(known -> answer(request, connection)))
+                        .thenCompose(known -> answer(request, connection, stranger)))
         .whenComplete(
             (done, never) -> {
               connections.remove(connection);
@@ -170,7 +174,20 @@ public final class HttpPort implements AutoCloseable {
             });
   }
 
-  private CompletionStage<HttpResponse> answer(HttpRequest request, HttpConnection connection) {
+  private CompletionStage<HttpResponse> unlessStranger(
+      Optional<String> stranger,
+      HttpRequest request,
+      Supplier<CompletionStage<HttpResponse>> answer) {
+    if (stranger.isEmpty()) {
+      return answer.get();
+    }
+    AllowedAccounts.log(name, stranger.get());
+    return CompletableFuture.completedFuture(
+        HttpConnection.closing(protocol.forbidden(request, stranger.get())));
+  }
+
+  private CompletionStage<HttpResponse> answer(
+      HttpRequest request, HttpConnection connection, Optional<String> stranger) {
     if (!Users.get(system).areKnown()) {
       return CompletableFuture.completedFuture(
           HttpResponse.create().withStatus(503).withEntity("this node lacks the list of users"));
@@ -187,7 +204,11 @@ public final class HttpPort implements AutoCloseable {
     } else if (!protocol.authenticates() && BrowserGuard.isForeign(host)) {
       why = "this port answers only as localhost or at an IP address, not as " + host;
     } else {
-      return protocol.answer(request, connection);
+      boolean demandsLogin = protocol.authenticates() || Users.get(system).areRequired();
+      return unlessStranger(
+          stranger.filter(it -> !demandsLogin),
+          request,
+          () -> protocol.answer(request, connection));
     }
     return CompletableFuture.completedFuture(protocol.forbidden(request, why));
   }

@@ -37,7 +37,16 @@ public record AllowedAccounts(boolean all, Set<Long> uids) {
    * Reads the setting, and starts no logging. A {@link ConfigException} names an unknown account.
    */
   public static AllowedAccounts of(Config whole) {
-    List<String> names = whole.hasPath(SETTING) ? whole.getStringList(SETTING) : List.of();
+    return of(namesIn(whole));
+  }
+
+  /** The setting as it is written. */
+  public static List<String> namesIn(Config whole) {
+    return whole.hasPath(SETTING) ? whole.getStringList(SETTING) : List.of();
+  }
+
+  /** Looks the setting's names up. */
+  public static AllowedAccounts of(List<String> names) {
     return names.contains("*")
         ? ALL
         : new AllowedAccounts(

@@ -10,6 +10,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -31,15 +32,18 @@ public final class Peers {
   /** A command that opens a few connections is done sooner than jnr-ffi has loaded. */
   private static final int SCANS_BEFORE_NETLINK = 12;
 
+  private static final long ADDRESSES_NANOS = 1_000_000_000;
   private static final Peer GONE = new Peer.Unknown("it had closed the connection already");
   private static final AtomicLong SCANS = new AtomicLong();
   private static volatile Optional<SockDiag> netlink = Optional.empty();
+  private static List<InetAddress> ownAddresses = List.of();
+  private static long listedNanos;
 
   private Peers() {}
 
   /**
    * The client of a connection that this process has accepted. Ask at once, and best before the
-   * next accept: the account of a client that has closed its socket is lost.
+   * next accept: the account of a client that has closed its socket is soon lost.
    */
   public static Peer client(SocketAddress local, SocketAddress remote) {
     return onThisMachine(local, remote, Peers::findClient);
@@ -85,7 +89,7 @@ public final class Peers {
     if (OWN_UID < 0) {
       return new Peer.Unknown("only Linux with /proc tells the account behind a connection");
     }
-    return otherEnd.apply(own, other).filter(TcpSocket::isHeld).map(Peers::owner).orElse(GONE);
+    return otherEnd.apply(own, other).filter(TcpSocket::tellsUid).map(Peers::owner).orElse(GONE);
   }
 
   private static Peer owner(TcpSocket socket) {
@@ -94,20 +98,33 @@ public final class Peers {
         : new Peer.Account(socket.uid());
   }
 
-  private static boolean isWithinMachine(InetAddress own, InetAddress other) {
+  /** Whether both ends of a connection are on this machine. */
+  public static boolean isWithinMachine(InetAddress own, InetAddress other) {
+    return own.isLoopbackAddress()
+        || other.isLoopbackAddress()
+        || own.equals(other)
+        || isOwnAddress(other);
+  }
+
+  /** Listing the interfaces for each client of another machine would slow its connection down. */
+  private static synchronized boolean isOwnAddress(InetAddress address) {
     try {
-      return own.isLoopbackAddress()
-          || other.isLoopbackAddress()
-          || own.equals(other)
-          || NetworkInterface.getByInetAddress(other) != null;
+      if (ownAddresses.isEmpty() || System.nanoTime() - listedNanos > ADDRESSES_NANOS) {
+        ownAddresses =
+            NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
+        listedNanos = System.nanoTime();
+      }
+      return ownAddresses.contains(address);
     } catch (SocketException e) {
       return true;
     }
   }
 
-  /** The lists also have what netlink misses, such as a socket that is bound to a device. */
   private static Optional<TcpSocket> find(InetSocketAddress own, InetSocketAddress other) {
-    return netlink.flatMap(it -> it.find(own, other)).or(() -> scan(own, other));
+    Optional<SockDiag> fast = netlink;
+    boolean proven = fast.filter(SockDiag::isProven).isPresent();
+    return fast.flatMap(it -> it.find(own, other))
+        .or(() -> proven ? Optional.empty() : scan(own, other));
   }
 
   private static Optional<TcpSocket> scan(InetSocketAddress own, InetSocketAddress other) {

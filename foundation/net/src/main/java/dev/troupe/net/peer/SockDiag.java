@@ -1,5 +1,6 @@
 package dev.troupe.net.peer;
 
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -28,6 +29,7 @@ public final class SockDiag {
   private static final byte AF_INET = 2;
   private static final byte AF_INET6 = 10;
   private static final byte IPPROTO_TCP = 6;
+  private static final int LOOPBACK_DEVICE = 1;
 
   /** The sizes of nlmsghdr with inet_diag_req_v2, and with inet_diag_msg. */
   private static final int REQUEST = 72;
@@ -37,6 +39,7 @@ public final class SockDiag {
   private final LibC libc;
   private final int netlink;
   private int sequence;
+  private volatile boolean hasFound;
 
   private SockDiag(LibC libc, int netlink) {
     this.libc = libc;
@@ -66,6 +69,11 @@ public final class SockDiag {
     }
   }
 
+  /** A kernel without the module tcp_diag answers as if it had no sockets. */
+  boolean isProven() {
+    return hasFound;
+  }
+
   /** Finds the listener at {@code own} if the port of {@code other} is 0. */
   synchronized Optional<TcpSocket> find(InetSocketAddress own, InetSocketAddress other) {
     byte[] address = own.getAddress().getAddress();
@@ -75,6 +83,9 @@ public final class SockDiag {
     request.put(17, IPPROTO_TCP).order(ByteOrder.BIG_ENDIAN);
     request.putShort(24, (short) own.getPort()).putShort(26, (short) other.getPort());
     request.put(28, address).put(44, other.getAddress().getAddress());
+    int scope = own.getAddress() instanceof Inet6Address v6 ? v6.getScopeId() : 0;
+    // The device matters only for a socket that is bound to one.
+    request.order(ByteOrder.nativeOrder()).putInt(60, Math.max(scope, LOOPBACK_DEVICE));
     request.putLong(64, -1); // any cookie
     ByteBuffer reply = ByteBuffer.allocate(REPLY).order(ByteOrder.nativeOrder());
     // The kernel answers within send, and drops the attributes that do not fit the buffer.
@@ -84,6 +95,7 @@ public final class SockDiag {
         || reply.getInt(8) != sequence) {
       return Optional.empty();
     }
+    hasFound = true;
     long uid = Integer.toUnsignedLong(reply.getInt(80));
     // In place of a connection that is gone, Linux gives whoever listens at its port.
     return Optional.of(new TcpSocket(reply.get(17), uid, reply.getInt(84)))

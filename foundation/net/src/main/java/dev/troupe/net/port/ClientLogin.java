@@ -34,6 +34,7 @@ public final class ClientLogin {
   private final String system;
   private final Optional<String> secret;
   private final Channel client;
+  private final boolean stranger;
   private final ConnectionLimit limit;
   private final Shares.Holding place;
   private Optional<String> overShare = Optional.empty();
@@ -48,6 +49,7 @@ public final class ClientLogin {
     this.system = system;
     this.secret = secret;
     this.client = client;
+    this.stranger = client.attr(ClientPort.STRANGER).get() != null;
     users.closeUnless(client, this::keepsRights);
     var unused = client.closeFuture().addListener(closed -> noteFailedHandshake());
     users.gate().dropAtClose(system, client);
@@ -105,9 +107,23 @@ public final class ClientLogin {
     return mayWrite() ? Level.WRITE : mayRead() ? Level.READ : Level.NONE;
   }
 
-  /** Whether the port refuses anonymous clients. */
+  /** Whether this client gets nothing without a login. */
   public boolean isDemanded() {
+    return stranger || isPossible();
+  }
+
+  private boolean isPossible() {
     return secret.isPresent() || users.areRequired();
+  }
+
+  /** Whether it is another account of this machine. */
+  public boolean isStranger() {
+    return stranger;
+  }
+
+  /** See {@link ClientPort#refusal}. */
+  public Optional<String> refusal(String port) {
+    return ClientPort.refusal(client, port, isPossible());
   }
 
   public boolean mayRead() {
@@ -118,6 +134,11 @@ public final class ClientLogin {
   public boolean mayWrite() {
     Optional<Login> now = user;
     return now.isPresent() ? now.get().mayWrite(system) : knowsSecret || !isDemanded();
+  }
+
+  /** Whether it has shown a password or a certificate of the port's own settings. */
+  public boolean knowsSecret() {
+    return knowsSecret;
   }
 
   /** Empty unless it has logged in as a user of the list. */

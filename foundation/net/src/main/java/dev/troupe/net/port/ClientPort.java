@@ -2,6 +2,7 @@ package dev.troupe.net.port;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import dev.troupe.net.users.Users;
@@ -9,6 +10,8 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -37,6 +40,9 @@ public final class ClientPort implements AutoCloseable {
   /** Tells a {@link ClientLogin} the limit of its connection's port. */
   static final AttributeKey<ConnectionLimit> LIMIT =
       AttributeKey.valueOf(ClientPort.class, "limit");
+
+  /** Set for another account of this machine; see {@link PortAccess#stranger}. */
+  static final AttributeKey<String> STRANGER = AttributeKey.valueOf(ClientPort.class, "stranger");
 
   /** Connections beyond the limit that stay long enough to be told so, or to cancel a statement. */
   private static final int SPARE = 64;
@@ -80,6 +86,7 @@ public final class ClientPort implements AutoCloseable {
             SslHandler handler = tls.orElseThrow().handler();
             handler.engine().setNeedClientAuth(true);
             client.pipeline().addLast(handler);
+            client.attr(STRANGER).set(null); // its certificate is its login
           } else {
             tls.ifPresent(it -> it.accept(client.pipeline()));
           }
@@ -106,7 +113,7 @@ public final class ClientPort implements AutoCloseable {
   /** Begins to listen at one more number. All numbers share the limit of connections. */
   public ChannelFuture listen(int number, Consumer<ServerBootstrap> options, Protocol protocol) {
     ServerBootstrap server = loops.server(client -> accept(client, protocol));
-    options.accept(server);
+    options.accept(server.handler(new MarkStrangers()));
     // Clients wait in the backlog until the node knows whether they must log in.
     ChannelFuture binding =
         server.option(ChannelOption.AUTO_READ, false).bind(access.host(), number);
@@ -135,6 +142,28 @@ public final class ClientPort implements AutoCloseable {
       }
     }
     var unused = client.close();
+  }
+
+  /** Asks for a client's account on the accepting thread, before the client can have left. */
+  private final class MarkStrangers extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext server, Object accepted) {
+      Channel client = (Channel) accepted;
+      access
+          .stranger(client.localAddress(), client.remoteAddress())
+          .ifPresent(client.attr(STRANGER)::set);
+      server.fireChannelRead(client);
+    }
+  }
+
+  /**
+   * Why the protocol must turn the client away: it is another account of this machine, and there is
+   * no login for it. The refusal is logged.
+   */
+  public static Optional<String> refusal(Channel client, String port, boolean hasLogin) {
+    Optional<String> why = Optional.ofNullable(hasLogin ? null : client.attr(STRANGER).get());
+    why.ifPresent(it -> AllowedAccounts.log(port, it));
+    return why;
   }
 
   /** Tells a new connection why it ends. */

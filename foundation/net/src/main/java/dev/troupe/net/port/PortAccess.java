@@ -5,12 +5,17 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.IpNetworks;
+import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,6 +29,7 @@ public record PortAccess(
     String section,
     String host,
     IpNetworks networks,
+    AllowedAccounts accounts,
     Optional<PemFiles> tls,
     boolean tlsRequired,
     boolean loginRequired,
@@ -54,6 +60,7 @@ public record PortAccess(
         section,
         with.apply("host").has("host") ? with.apply("host").text("host") : "127.0.0.1",
         with.apply("allowed-networks").networks("allowed-networks"),
+        AllowedAccounts.of(whole),
         tls,
         tls.isPresent() && with.apply("tls-required").isOn("tls-required"),
         login,
@@ -63,8 +70,8 @@ public record PortAccess(
   }
 
   /** For a port that takes nothing from {@code troupe.clients}. */
-  public static PortAccess plain(String section) {
-    return of(ConfigFactory.empty(), section);
+  public static PortAccess plain(String section, List<String> accounts) {
+    return of(ConfigFactory.parseMap(Map.of(AllowedAccounts.SETTING, accounts)), section);
   }
 
   /** The same for a port whose owner gives these in code. */
@@ -73,6 +80,7 @@ public record PortAccess(
         section,
         host,
         networks.isEmpty() ? this.networks : networks,
+        accounts,
         tls,
         tlsRequired,
         loginRequired,
@@ -87,7 +95,20 @@ public record PortAccess(
   /** The same with another certificate, or with none. */
   public PortAccess showing(Optional<PemFiles> other) {
     return new PortAccess(
-        section, host, networks, other, tlsRequired, loginRequired, maxConnections);
+        section, host, networks, accounts, other, tlsRequired, loginRequired, maxConnections);
+  }
+
+  /**
+   * Why a new connection's client gets nothing without a login: it is another account of this
+   * machine. Listing its address admits it, but a listed network does not open a port on loopback.
+   */
+  public Optional<String> stranger(SocketAddress local, SocketAddress remote) {
+    boolean listed =
+        local instanceof InetSocketAddress own
+            && remote instanceof InetSocketAddress client
+            && own.getAddress().isLoopbackAddress() == client.getAddress().isLoopbackAddress()
+            && networks.contain(client.getAddress());
+    return listed ? Optional.empty() : accounts.refusalOfClient(local, remote);
   }
 
   /** A new count for one port. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -32,7 +33,10 @@ class HttpPortTest {
     kit = ActorTestKit.create();
     var settings =
         new HttpPortSettings(
-            PortAccess.plain("test").with("127.0.0.1", IpNetworks.NONE, 16), WAIT, WAIT, WAIT);
+            PortAccess.plain("test", List.of()).with("127.0.0.1", IpNetworks.NONE, 16),
+            WAIT,
+            WAIT,
+            WAIT);
     port =
         HttpPort.bind(kit.system(), "test", settings, 0, (request, connection) -> answer(request))
             .toCompletableFuture()

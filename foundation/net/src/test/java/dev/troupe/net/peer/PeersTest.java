@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testing.Await;
 import dev.troupe.testing.OtherAccount;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -67,7 +68,7 @@ class PeersTest {
   }
 
   @Test
-  void aClientThatHasHalfClosedIsKnownAndOneThatHasClosedIsNotTakenForRoot() throws IOException {
+  void aClientIsKnownAfterItsHalfCloseButNotInTimeWait() throws IOException {
     try (ServerSocket server = new ServerSocket(0, 5, LOOPBACK)) {
       Socket client = new Socket(LOOPBACK, server.getLocalPort());
       try (Socket accepted = server.accept()) {
@@ -75,8 +76,24 @@ class PeersTest {
         assertThat(accepted.getInputStream().read()).isEqualTo(-1);
         assertThat(clientOf(accepted)).isEqualTo(OWN);
         client.close();
-        assertThat(clientOf(accepted)).isInstanceOf(Peer.Unknown.class);
+        Await.until(() -> clientOf(accepted) instanceof Peer.Unknown);
         assertThat(refusal("[]", accepted)).isPresent();
+      }
+    }
+  }
+
+  @Test
+  void anotherAccountThatWritesAndLeavesIsNeverTakenForRoot() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 5, LOOPBACK)) {
+      String script = "echo FLUSHALL > /dev/tcp/127.0.0.1/" + server.getLocalPort();
+      OtherAccount.command("bash", "-c", script).start();
+      try (Socket accepted = server.accept()) {
+        accepted.getInputStream().readAllBytes();
+        Await.until(
+            () -> {
+              assertThat(refusal("[]", accepted)).isPresent();
+              return clientOf(accepted) instanceof Peer.Unknown;
+            });
       }
     }
   }

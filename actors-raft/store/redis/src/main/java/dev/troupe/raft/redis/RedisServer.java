@@ -222,7 +222,11 @@ public final class RedisServer {
           port,
           this::setOptions,
           (client, admitted) -> {
-            if (kind == Port.SENTINEL
+            boolean hasLogin = !front.settings.password().isEmpty() || front.users.areRequired();
+            Optional<String> refusal = ClientPort.refusal(client, "Redis", hasLogin);
+            if (refusal.isPresent()) {
+              ClientPort.refuse(client, "-DENIED " + refusal.get() + "\r\n");
+            } else if (kind == Port.SENTINEL
                 && (front.sentinel == null || front.sentinel.isWithoutMaster())) {
               var unused = client.close();
             } else if (admitted) {
