@@ -104,6 +104,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
   final Behavior<Command> append(AppendEntries message) {
     me.hearLeader();
     onLeaderHeard();
+    me.catchUp().aimAt(message.leaderCommit());
     me.divergence().report(message.from());
     me.finalSnapshot().remind(message.from());
     ReplicationRules.Verdict verdict = ReplicationRules.onAppendEntries(me.state(), message);

@@ -60,6 +60,7 @@ final class Leader extends Role {
     me.electionTimeouts().reset();
     heartbeat.start();
     me.clockSync().agreed();
+    me.catchUp().aimAt(firstIndex);
     me.announce(name(), leader());
     SessionLimits limits = SessionLimits.of(me.settings().sessions());
     append(Entries.of(List.of(Entry.noOp(term, me.stamp(), limits)))); // §8

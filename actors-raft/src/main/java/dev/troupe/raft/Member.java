@@ -41,6 +41,7 @@ final class Member {
   private final Compaction compaction;
   private final StorageIdentity identity = new StorageIdentity(this);
   private final Divergence divergence = new Divergence(this);
+  private final CatchUp catchUp = new CatchUp(this);
   private final FinalSnapshot finalSnapshot = new FinalSnapshot(this);
   private final LogClock logClock;
   private final ClockSync clockSync;
@@ -275,6 +276,10 @@ final class Member {
     return divergence;
   }
 
+  CatchUp catchUp() {
+    return catchUp;
+  }
+
   FinalSnapshot finalSnapshot() {
     return finalSnapshot;
   }
@@ -412,7 +417,8 @@ final class Member {
         configuration,
         new RaftStatus.OnDisk(durableIndex(), log().bytes(), state.snapshot().size()),
         new RaftStatus.Elections(electionsBegun, electionsWon),
-        leading);
+        leading,
+        catchUp.progress(leader.isPresent()));
   }
 
   // ---- committed entries
@@ -451,6 +457,7 @@ final class Member {
   void onApplied(RaftApplier.Applied applied) {
     lastApplied = applied.index();
     backlog.applied(lastApplied);
+    catchUp.onApplied();
     log().pack(lastApplied);
     nextDeadline = applied.nextDeadline();
   }

@@ -10,12 +10,15 @@ public final class NotServingException extends RuntimeException {
   NotServingException(CallFailure failure, RaftStatus status) {
     super(
         "group %s does not serve on %s (%s): %s"
-            .formatted(status.group(), status.member(), failure, advice(failure, status)));
+            .formatted(status.group(), status.member(), status.loading().isPresent() ? "LOADING" : failure, advice(failure, status)));
   }
 
   private static String advice(CallFailure failure, RaftStatus status) {
     if (status.role() == RaftStatus.RoleName.STOPPED) {
       return "the member has stopped for good; its log and RaftNotice.Stopped give the reason";
+    }
+    if (status.loading().isPresent()) {
+      return "the member is still loading: " + status.loading().get();
     }
     if (failure == CallFailure.BUSY) {
       return "too many calls are waiting";

@@ -1,5 +1,7 @@
 package dev.troupe.raft;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.Lanes;
@@ -57,6 +59,7 @@ public final class Raft implements Extension {
   private static final String FRAME_SIZE = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final String INCLUDE =
       "; for the usual settings, begin application.conf with: include \"troupe-embedded\"";
+  private static final int LOOK_AGAIN_MILLIS = 20;
   private static final int ENVELOPE = 64 << 10; // what a frame holds beside the payloads
 
   private record Started(
@@ -219,7 +222,7 @@ public final class Raft implements Extension {
   }
 
   /**
-   * Completes when the group has committed and answered a request of this node. That needs a
+   * Completes when the group has committed and answered a request of this node, and this node's member has applied what was committed before its start. That needs a
    * majority of the members, so start them all before you wait for one. The state machine does not
    * see the request.
    *
@@ -230,6 +233,7 @@ public final class Raft implements Extension {
   public CompletionStage<Void> whenServing(String group, Duration timeout) {
     Started started = started(group);
     ServiceProbe probe = new ServiceProbe(timeout);
+    long deadline = RaftClock.system().monotonicNanos() + probe.timeLeft(0);
     started.client().submit(probe);
     // The caller's next steps must not run on the members' thread.
     return probe
@@ -238,8 +242,23 @@ public final class Raft implements Extension {
             failure ->
                 failure
                     .map(why -> notServing(group, started, why))
-                    .orElseGet(() -> CompletableFuture.completedStage(null)),
+                    .orElseGet(() -> whenLoaded(group, started, deadline)),
             system.executionContext());
+  }
+
+  private CompletionStage<Void> whenLoaded(String group, Started started, long deadline) {
+    // Not by the ActorSystem's scheduler, whose end would leave the caller waiting.
+    Executor soon = CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    return status(group, started, settings.electionTimeoutMax())
+        .thenCompose(
+            status -> {
+              if (!status.mayLackEntries()) {
+                return CompletableFuture.completedStage(null);
+              }
+              return RaftClock.system().monotonicNanos() - deadline >= 0
+                  ? CompletableFuture.failedStage(new NotServingException(CallFailure.NO_LEADER, status))
+                  : CompletableFuture.completedStage(group).thenComposeAsync(again -> whenLoaded(group, started, deadline), soon);
+            });
   }
 
   private CompletionStage<Void> notServing(String group, Started started, CallFailure why) {

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -86,6 +86,14 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
    */
   record Applied(long index, long nextDeadline) implements RaftNode.Command {}
 
+  /** Asks the member for a snapshot of the entries up to this index or a later one. */
+  record SnapshotWanted(long index) implements Role.Task {
+    @Override
+    public void at(Role role) {
+      role.me.compaction().request(index, role.transfer());
+    }
+  }
+
   /** Told to the member after each batch of queries: how many it held. */
   record Answered(int queries) implements RaftNode.Command {}
 
@@ -120,11 +128,12 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final Logger log;
 
   /** No more than the mailbox would hold: the member has bounds for both. */
-  private final Queue<Command> later = new ArrayDeque<>();
+  private final Deque<Command> later = new ArrayDeque<>();
 
   private final Receive<Command> ready = createReceive();
   private final QueryRunner queries;
   private final TimeSlice slice;
+  private final ReplayCost cost;
   private final Optional<Speculator> speculator;
   private long appliedIndex;
   private long restoredIndex;
@@ -145,6 +154,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.setup = setup;
     this.member = member;
     this.slice = new TimeSlice(setup.clock());
+    this.cost = new ReplayCost(RaftSettings.replay(context.getSystem().settings().config(), setup.group()).time());
     this.machine = MachineFaults.make(setup);
     this.onDisk =
         setup.snapshots() instanceof CheckpointFiles files
@@ -153,13 +163,13 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.prefetch = new Prefetch(machine, context.getLog());
     this.sessions =
         new SessionTable(SessionLimits.of(setup.settings().sessions()), machine.hasHugeReplies());
-    this.restorer = new StateRestorer(setup, machine, sessions, onDisk);
+    this.restorer = new StateRestorer(setup, member, machine, sessions, onDisk);
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.diskJobs = DiskJobs.of(context.getSystem());
     this.queries = new QueryRunner(context, setup, member, machine, prefetch, blocking);
     this.speculator =
         machine instanceof SpeculativeMachine speculative
-            ? Optional.of(new Speculator(context, setup, member, speculative, sessions))
+            ? Optional.of(new Speculator(context, setup, member, speculative, sessions, cost))
             : Optional.empty();
   }
 
@@ -222,10 +232,13 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private Behavior<Command> applyAll(ApplyQueue entries) {
     if (entries.peek() == null) {
       return this;
-    } else if (mayTakeLong(entries.peek())) {
+    }
+    if (later.peek() instanceof TakeSnapshot) {
+      whenAdmitted(later.remove());
+    }
+    if (mayTakeLong(entries.peek())) {
       return applyElsewhere(entries);
     }
-    speculator.ifPresent(Speculator::beginWork);
     boolean pauses;
     try {
       pauses = applySlice(entries, this::mayTakeLong);
@@ -270,6 +283,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private boolean applySlice(ApplyQueue entries, Predicate<Entry> stopsBefore) {
     Map<Receiver, ReplySender> senders = new LinkedHashMap<>();
     boolean pauses;
+    long began = now();
     slice.resume();
     do {
       Entry entry = entries.peek();
@@ -277,7 +291,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       SessionTable.Result result = applyOrStop(appliedIndex + 1, entry);
       appliedIndex++;
       appliedTerm = entry.term();
-      pauses = setup.quickMachine() && slice.isUsedUp();
+      pauses = slice.isUsedUp();
       Waiter waiter = entries.remove(appliedIndex);
       if (waiter != null && LargeReplies.isLarge(result.reply()) && isLong(entry)) {
         setup
@@ -291,6 +305,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
             .add(waiter.id(), result.outcome(), result.reply());
       }
     } while (!pauses && entries.peek() != null && !stopsBefore.test(entries.peek()));
+    cost.add(now() - began);
     senders.values().forEach(ReplySender::flush);
     return pauses;
   }
@@ -298,6 +313,9 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private void afterSlice() {
     reportApplied(nextDeadlineOrStop(lastEntry));
     lastEntry = null;
+    if (cost.takeSnapshotWish()) {
+      member.tell(new SnapshotWanted(appliedIndex));
+    }
     speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));
   }
 
@@ -313,9 +331,16 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
         });
   }
 
-  /** Leaves the members' thread to them, and to their sockets, until the scheduler's next tick. */
+  /**
+   * Reads the mailbox, for a snapshot that is due. A quick machine also leaves the members' thread
+   * to them, and to their sockets, until the scheduler's next tick.
+   */
   private Behavior<Command> pause(ApplyQueue rest) {
-    getContext().scheduleOnce(Duration.ofMillis(1), getContext().getSelf(), Resume.INSTANCE);
+    if (setup.quickMachine()) {
+      getContext().scheduleOnce(Duration.ofMillis(1), getContext().getSelf(), Resume.INSTANCE);
+    } else {
+      getContext().getSelf().tell(Resume.INSTANCE);
+    }
     return awaiting(Resume.class, resume -> applyAll(rest));
   }
 
@@ -324,6 +349,10 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       Class<M> type, Function<M, Behavior<Command>> then) {
     return Behaviors.receiveMessage(
         message -> {
+          if (message instanceof TakeSnapshot && type != Restored.class) {
+            later.addFirst(message); // the entries that wait may take minutes
+            return Behaviors.same();
+          }
           if (!type.isInstance(message)) {
             later.add(message);
             return Behaviors.same();
@@ -441,6 +470,10 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     queries.onApplied(appliedIndex, appliedTime, nextDeadline);
   }
 
+  private long now() {
+    return setup.clock().monotonicNanos();
+  }
+
   // ---- snapshots
 
   private Behavior<Command> onTakeSnapshot() {
@@ -448,6 +481,8 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       member.tell(new SnapshotTaken(SnapshotMeta.NONE, Optional.empty()));
       return this;
     }
+    cost.reset();
+    long began = now();
     Supplier<SnapshotMeta> writing;
     try {
       writing = capture(new SnapshotMeta(appliedIndex, appliedTerm, appliedTime, 0, 0));
@@ -457,7 +492,8 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       member.tell(new SnapshotTaken(SnapshotMeta.NONE, Optional.of(e.toString())));
       return this;
     }
-    CompletableFuture.supplyAsync(writing, diskJobs)
+    cost.snapshotBegins();
+    CompletableFuture.supplyAsync(timed(writing, now() - began), diskJobs)
         .whenComplete(
             (meta, failure) ->
                 member.tell(
@@ -467,12 +503,24 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     return this;
   }
 
+  /** Counts from the job's start, as it may wait long behind those of other groups. */
+  private <T> Supplier<T> timed(Supplier<T> onSnapshot, long nanosBefore) {
+    return () -> {
+      long began = now();
+      try {
+        return onSnapshot.get();
+      } finally {
+        cost.snapshotTook(nanosBefore + now() - began);
+      }
+    };
+  }
+
   private Supplier<SnapshotMeta> capture(SnapshotMeta at) throws IOException {
     SessionTable.Captured captured = sessions.capture();
     if (onDisk.isPresent()) {
       return onDisk.get().take(at, captured);
     }
-    StateMachine.Capture state = speculator.map(Speculator::capture).orElseGet(machine::capture);
+    StateMachine.Capture state = machine.capture();
     return () ->
         SnapshotWriter.write(
             setup.snapshots(), at.index(), at.term(), at.timeMillis(), captured, state);
@@ -481,13 +529,14 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   /** Reads on a thread that may block; all else waits until it is done. */
   private Behavior<Command> onRestore(Restore restore) {
     SnapshotMeta snapshot = restore.snapshot();
+    cost.reset();
     speculator.ifPresent(it -> it.beforeRestore(snapshot));
     if (onDisk.isPresent()) { // only links; and no thread may touch the folder after this actor
       return onRestored(new Restored(snapshot, restorer.failureOfReading(snapshot)));
     }
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(() -> restorer.failureOfReading(snapshot), blocking),
+            CompletableFuture.supplyAsync(timed(() -> restorer.failureOfReading(snapshot), 0), blocking),
             (failure, error) ->
                 new Restored(snapshot, error == null ? failure : Optional.of(error)));
     return awaiting(Restored.class, this::onRestored);

@@ -36,7 +36,7 @@ public record RaftSettings(
     return !config.hasPath(key) || config.getBoolean(key);
   }
 
-  /** The settings of one group with a {@link SpeculativeMachine}. */
+  /** How long a group's replay may take, and what a {@link SpeculativeMachine} accepts in it. */
   record Replay(Duration time, long acceptsChangesUntil) {}
 
   static Replay replay(Config config, String group) {

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import org.apache.pekko.annotation.InternalApi;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param disk what is in its log and on its disk
  * @param elections those that it has stood in
  * @param leading what it knows as a leader; empty in all other roles
+ * @param loading present after its start, until it has applied what was committed by then
  */
 public record RaftStatus(
     String group,
@@ -35,7 +37,33 @@ public record RaftStatus(
     Configuration configuration,
     OnDisk disk,
     Elections elections,
-    Optional<Leading> leading) {
+    Optional<Leading> leading,
+    Optional<Loading> loading) {
+
+  /** Of a member that is not loading. */
+  public RaftStatus(String group, String member, RoleName role, long term, Optional<String> leader, long commit, long applied, long lastIndex, long snapshotIndex, Configuration configuration, OnDisk disk, Elections elections, Optional<Leading> leading) {
+    this(group, member, role, term, leader, commit, applied, lastIndex, snapshotIndex, configuration, disk, elections, leading, Optional.empty());
+  }
+
+  /**
+   * How far a member has come after its start.
+   *
+   * @param target the last entry that it must apply, as far as it knows
+   * @param snapshotBytes of a snapshot that it is receiving or restoring
+   */
+  public record Loading(long applied, long target, long snapshotBytes) {
+    @Override
+    public String toString() {
+      String ofSnapshot = snapshotBytes > 0 ? (snapshotBytes >> 20) + " MiB of a snapshot read, " : "";
+      return ofSnapshot + applied + " of " + target + " entries applied";
+    }
+  }
+
+  /** Says for people how far it has come; empty if it is not {@link #loading}. */
+  @InternalApi
+  public Optional<String> whyLoading() {
+    return loading.map(progress -> "the group " + group + " is loading (" + progress + ")");
+  }
 
   /**
    * Log and snapshot.
@@ -100,6 +128,12 @@ public record RaftStatus(
    */
   public boolean hasUnknownStorage() {
     return role == RoleName.LEARNER && configuration.isVoter(member);
+  }
+
+  /** It is loading, or is a voter, or silent, and has yet to hear what is committed. */
+  boolean mayLackEntries() {
+    return loading.isPresent()
+        || (leader.isEmpty() && role != RoleName.LEARNER && role != RoleName.STOPPED);
   }
 
   static RaftStatus empty(String group, String member, RoleName role) {

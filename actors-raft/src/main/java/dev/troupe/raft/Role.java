@@ -431,6 +431,7 @@ abstract class Role extends AbstractBehavior<Command> {
 
   private void answer(SnapshotReceiver.Written written, SnapshotReceiver.Progress progress) {
     SnapshotMeta snapshot = written.snapshot();
+    me.catchUp().onSnapshotBytes(progress.nextOffset());
     long reachable = me.divergence().reachableIndex();
     if (progress.complete() && !SnapshotRules.isStale(me.state(), snapshot, reachable)) {
       me.install(snapshot);

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import java.util.function.LongConsumer;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.FileNotFoundException;
@@ -27,6 +28,7 @@ final class SnapshotReader {
   }
 
   private static final int BUFFER = 1 << 16;
+  private static final int PROGRESS_BYTES = 8 << 20;
 
   private SnapshotReader() {}
 
@@ -35,10 +37,10 @@ final class SnapshotReader {
    *
    * @throws IOException if the disk does not read; it may later
    */
-  static void read(SnapshotFiles files, SnapshotMeta snapshot, Content content)
+  static void read(SnapshotFiles files, SnapshotMeta snapshot, Content content, LongConsumer progress)
       throws IOException, Unusable {
     verify(files, snapshot);
-    try (Source source = new Source(files.open(snapshot))) {
+    try (Source source = new Source(files.open(snapshot), progress)) {
       DataInputStream in = new DataInputStream(new BufferedInputStream(source, BUFFER));
       restore(content, in, source);
     }
@@ -82,10 +84,13 @@ final class SnapshotReader {
 
   /** Remembers that it could not be read, whatever its reader makes of that. */
   private static final class Source extends FilterInputStream {
+    private final LongConsumer progress;
+    private long total;
     private IOException failure;
 
-    Source(InputStream file) {
+    Source(InputStream file, LongConsumer progress) {
       super(file);
+      this.progress = progress;
     }
 
     @Override
@@ -101,7 +106,13 @@ final class SnapshotReader {
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
       try {
-        return super.read(bytes, offset, length);
+        int read = super.read(bytes, offset, length);
+        long before = total;
+        total += Math.max(0, read);
+        if (total / PROGRESS_BYTES > before / PROGRESS_BYTES) {
+          progress.accept(total);
+        }
+        return read;
       } catch (IOException e) {
         failure = e;
         throw e;

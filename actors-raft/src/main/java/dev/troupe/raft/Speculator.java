@@ -47,25 +47,15 @@ final class Speculator {
     }
   }
 
-  /** Asks the member for a snapshot of the entries up to this index or a later one. */
-  record SnapshotWanted(long index) implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.compaction().request(index, role.transfer());
-    }
-  }
-
   /** Slow commands go out in several batches, so that the followers work meanwhile. */
   private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-  /** Snapshots for a short replay take no more than a fifth of the machine's time. */
-  private static final int WORK_PER_CAPTURE = 4;
 
   private final RaftSetup setup;
   private final Parent member;
   private final SpeculativeMachine machine;
   private final SessionTable sessions;
   private final RaftSettings.Replay replay;
+  private final ReplayCost cost;
 
   /** Bounded, as the member bounds its queries and asks for one batch and snapshot at a time. */
   private final Queue<Command> waiting = new ArrayDeque<>();
@@ -73,16 +63,15 @@ final class Speculator {
   private SessionTable sessionsAhead;
   private boolean diverged;
   private long restoredIndex;
-  private long workBegan;
-  private long workNanos; // since the last snapshot
-  private long captureNanos;
 
   Speculator(
       ActorContext<?> context,
       RaftSetup setup,
       Parent member,
       SpeculativeMachine machine,
-      SessionTable sessions) {
+      SessionTable sessions,
+      ReplayCost cost) {
+    this.cost = cost;
     this.setup = setup;
     this.member = member;
     this.machine = machine;
@@ -160,7 +149,7 @@ final class Speculator {
     if (!entries.isEmpty() || !machine.isUnchecked()) {
       entries.add(0, Entry.outcomes(batch.term(), batch.timeMillis(), outcomes));
     }
-    workNanos += now() - start;
+    cost.add(now() - start);
     member.tell(
         new Speculated(batch.term(), batch.firstIndex(), taken, entries, machine.isUnchecked()));
   }
@@ -220,26 +209,11 @@ final class Speculator {
     }
   }
 
-  void beginWork() {
-    workBegan = now();
-  }
-
   void onApplied(long index, Consumer<Command> handler) {
-    workNanos += index == restoredIndex ? 0 : now() - workBegan;
-    long bearable = Math.max(replay.time().toNanos(), WORK_PER_CAPTURE * captureNanos);
-    if (machine.takeSnapshotWish() || workNanos > bearable) {
-      workNanos = 0;
-      member.tell(new SnapshotWanted(index));
+    if (machine.takeSnapshotWish()) {
+      member.tell(new RaftApplier.SnapshotWanted(index));
     }
     release(handler);
-  }
-
-  StateMachine.Capture capture() {
-    long start = now();
-    StateMachine.Capture state = machine.capture();
-    captureNanos = now() - start;
-    workNanos = 0;
-    return state;
   }
 
   void onSnapshotDurable(long index) {
@@ -249,7 +223,6 @@ final class Speculator {
   void beforeRestore(SnapshotMeta snapshot) {
     diverged = false;
     restoredIndex = snapshot.index();
-    workNanos = 0;
     machine.acceptChanges(snapshot.index() <= replay.acceptsChangesUntil());
   }
 

@@ -67,7 +67,7 @@ class SnapshotReaderTest {
   }
 
   private static void restoring(SnapshotReader.Content content) throws Exception {
-    SnapshotReader.read(files(new ByteArrayInputStream(BYTES), failingToSkip()), meta(), content);
+    SnapshotReader.read(files(new ByteArrayInputStream(BYTES), failingToSkip()), meta(), content, bytes -> {});
   }
 
   /** Whatever the state machine makes of it. */
@@ -104,7 +104,7 @@ class SnapshotReaderTest {
   void aFileThatIsMissingIsGoneForGood() throws Exception {
     DirectorySnapshotFiles files =
         new DirectorySnapshotFiles(Files.createDirectory(dir.resolve("s")));
-    assertThatThrownBy(() -> SnapshotReader.read(files, meta(), in -> {}))
+    assertThatThrownBy(() -> SnapshotReader.read(files, meta(), in -> {}, bytes -> {}))
         .isInstanceOf(SnapshotReader.Unusable.class)
         .hasMessage("it is not there");
   }
@@ -113,7 +113,7 @@ class SnapshotReaderTest {
   @Test
   void aFolderThatIsMissingMayCome() {
     DirectorySnapshotFiles files = new DirectorySnapshotFiles(dir.resolve("s"));
-    assertThatThrownBy(() -> SnapshotReader.read(files, meta(), in -> {}))
+    assertThatThrownBy(() -> SnapshotReader.read(files, meta(), in -> {}, bytes -> {}))
         .isInstanceOf(IOException.class)
         .hasMessage("the folder of snapshots is not there");
   }

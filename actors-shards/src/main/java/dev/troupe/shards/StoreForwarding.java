@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import dev.troupe.raft.RaftStatus;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
@@ -40,6 +41,8 @@ final class StoreForwarding implements StorePart {
   private final ShardedStore store;
   private volatile Configuration members = Configuration.NONE;
   private volatile Optional<String> problem = new VoterReports().problem(Stream.of());
+  private volatile Optional<String> loadingHere = Optional.empty();
+  private volatile Optional<String> loadingAtLeader = Optional.empty();
   private volatile Map<String, String> voters = Map.of();
 
   private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage, NodeMembers own) {
@@ -63,6 +66,8 @@ final class StoreForwarding implements StorePart {
     StoreForwarding part = new StoreForwarding(node, host, usage, own);
     own.startHost(part.store.known(), () -> part.voters);
     StoreReport.serve(node.system(), part::report);
+    var polling = part.raft.followStatus(part::look);
+    node.atStop(polling::cancel);
     Directory directory = node.directory();
     Behavior<Command> follower =
         Behaviors.withTimers(
@@ -82,7 +87,7 @@ final class StoreForwarding implements StorePart {
         address,
         members,
         Map.of(),
-        new StoreReport.Serving(),
+        new StoreReport.Serving(null),
         setup.usage().figures(0));
   }
 
@@ -98,7 +103,18 @@ final class StoreForwarding implements StorePart {
 
   @Override
   public Optional<String> problem() {
-    return problem;
+    return loading().or(() -> problem);
+  }
+
+  @Override
+  public Optional<String> loading() {
+    return loadingHere.or(() -> loadingAtLeader);
+  }
+
+  @Override
+  public void look(List<RaftStatus> all) {
+    List<String> groups = store.groups();
+    loadingHere = StorePart.loading(all.stream().filter(it -> groups.contains(it.group())));
   }
 
   @Override
@@ -174,6 +190,7 @@ final class StoreForwarding implements StorePart {
 
       List<String> onVoters = store.groups().stream().filter(Shards::staysOnVoters).toList();
       onVoters.forEach(this::follow);
+      loadingAtLeader = reports.loading();
       problem =
           reports
               .problem(onVoters.stream())

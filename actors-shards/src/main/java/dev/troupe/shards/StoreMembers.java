@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import java.util.function.Predicate;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.MemberAddresses;
@@ -117,7 +118,7 @@ final class StoreMembers implements StorePart {
         node.system().address().toString(),
         asConfigured(members),
         leads,
-        new StoreReport.Serving(),
+        new StoreReport.Serving(loading(one -> one.role() == RoleName.LEADER).orElse(null)),
         usage.figures(maxBytes));
   }
 
@@ -134,11 +135,21 @@ final class StoreMembers implements StorePart {
   @Override
   public Optional<String> problem() {
     if (member().flatMap(RaftStatus::leader).isEmpty()) {
-      return Optional.of("no leader known");
+      return loading().or(() -> Optional.of("no leader known"));
     }
-    return StorePart.problemOfVersion(node.system())
+    return loading()
+        .or(() -> StorePart.problemOfVersion(node.system()))
         .or(this::problemOfFurtherGroups)
         .or(store.known()::problem);
+  }
+
+  @Override
+  public Optional<String> loading() {
+    return loading(any -> true);
+  }
+
+  private Optional<String> loading(Predicate<RaftStatus> which) {
+    return StorePart.loading(last.stream().filter(which));
   }
 
   private Optional<String> problemOfFurtherGroups() {

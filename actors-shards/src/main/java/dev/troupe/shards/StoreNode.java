@@ -83,6 +83,7 @@ public final class StoreNode implements Extension {
     } else {
       part = StoreForwarding.start(node, host, usage, quick);
     }
+    usage.followLoading(part::loading);
     ClusterCensus.serve(
         node.system(),
         question ->
@@ -267,6 +268,12 @@ public final class StoreNode implements Extension {
   /** Why this node cannot serve all commands now; empty if it can. Up to a second old. */
   public Optional<String> problem() {
     return part.problem();
+  }
+
+  /** The {@link #problem}, if it is that a group is still loading. */
+  @InternalApi
+  public Optional<String> loading() {
+    return part.loading();
   }
 
   /** How many commands the port has refused for a limit. */

@@ -1,5 +1,6 @@
 package dev.troupe.shards;
 
+import java.util.stream.Stream;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.version.ClusterVersion;
@@ -23,6 +24,17 @@ sealed interface StorePart permits StoreMembers, StoreForwarding {
 
   /** Why this node cannot serve all commands now. */
   Optional<String> problem();
+
+  /** How far a group has come that is still loading, here or at its leader. */
+  Optional<String> loading();
+
+  /** A member that is still moving to this node serves nobody, and nobody waits for it. */
+  static Optional<String> loading(Stream<RaftStatus> members) {
+    return members
+        .filter(one -> one.role() != RaftStatus.RoleName.LEARNER)
+        .flatMap(one -> one.whyLoading().stream())
+        .findFirst();
+  }
 
   /** The name of its own actor below {@code /system}. */
   String actor();

@@ -36,9 +36,13 @@ record StoreReport(
 
   record Ask(ActorRef<StoreReport> replyTo) implements KryoMessage {}
 
-  /** Says that the node has a store. The oldest program beside this one takes null for silence. */
+  /**
+   * Says that the node has a store. The oldest program beside this one takes null for silence.
+   *
+   * @param loading the progress of a group that it leads and is still loading; else null
+   */
   @Growing
-  record Serving() implements KryoMessage {}
+  record Serving(String loading) implements KryoMessage {}
 
   static void serve(ActorSystem<?> system, Supplier<StoreReport> report) {
     Behavior<Ask> reporter =

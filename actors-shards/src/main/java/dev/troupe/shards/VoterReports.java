@@ -77,4 +77,9 @@ final class VoterReports {
         .findFirst()
         .map(group -> "no leader known of the group " + group);
   }
+
+  /** How far a voter has come with a group that it leads and is still loading. */
+  Optional<String> loading() {
+    return all().flatMap(report -> Stream.ofNullable(report.serving().loading())).findFirst();
+  }
 }

@@ -19,7 +19,7 @@ class VoterReportsTest {
         name,
         TWO,
         leads,
-        new StoreReport.Serving(),
+        new StoreReport.Serving(maxBytes == 0 ? "is loading" : null),
         new KvUsage.Figures(10, 10, maxBytes, 0, 0, 0));
   }
 
@@ -33,6 +33,14 @@ class VoterReportsTest {
         .contains("no leader known of the group kv2");
     reports.forgetOld(VoterReports.FRESH_NANOS + 2);
     assertThat(reports.problem(Stream.of("kv"))).contains("no leader known: no voter answers");
+  }
+
+  @Test
+  void aLeaderThatLoadsSaysSoUntilItsNextReport() {
+    reports.add(report("n1", Map.of("kv", 1L), 0), 0);
+    assertThat(reports.loading()).contains("is loading");
+    reports.add(report("n1", Map.of("kv", 1L), 100), 1);
+    assertThat(reports.loading()).isEmpty();
   }
 
   @Test

@@ -65,7 +65,7 @@ final class Reader implements AutoCloseable {
       try {
         return connection.mget(keys.toArray(String[]::new));
       } catch (JedisDataException e) {
-        if (!e.getMessage().matches("(CLUSTERDOWN|TRYAGAIN) .*")
+        if (!e.getMessage().matches("(CLUSTERDOWN|TRYAGAIN|LOADING) .*")
             || System.nanoTime() - deadline > 0
             || !Waits.pause(IMPATIENT)) {
           throw e;

@@ -135,7 +135,7 @@ final class RaftWorld implements AutoCloseable {
               RaftSettings.of(
                   ConfigFactory.parseString(parts.settings(world.nodeName()))
                       .withFallback(context.getSystem().settings().config()));
-          RaftClock clock = clock(world);
+          RaftClock clock = parts.clock(clock(world));
           exercise.nodeStarts(world.nodeName());
           RaftNetwork network =
               parts.network(

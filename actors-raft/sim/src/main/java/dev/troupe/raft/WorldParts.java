@@ -73,4 +73,9 @@ interface WorldParts {
   default Optional<Behavior<?>> instead(SimNodeContext node) {
     return Optional.empty();
   }
+
+  /** Lets a state machine take time, which stands still while an actor works. */
+  default RaftClock clock(RaftClock usual) {
+    return usual;
+  }
 }

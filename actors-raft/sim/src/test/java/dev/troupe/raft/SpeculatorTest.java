@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,7 +75,7 @@ class SpeculatorTest {
             context -> {
               var speculator =
                   new Speculator(
-                      context, setup, Parent.of(member.getRef()), new OneTimer(), sessions);
+                      context, setup, Parent.of(member.getRef()), new OneTimer(), sessions, new ReplayCost(Duration.ZERO));
               return Behaviors.receiveMessage(
                   batch -> {
                     speculator.speculate(batch);

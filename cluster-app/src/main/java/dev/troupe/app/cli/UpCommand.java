@@ -120,7 +120,7 @@ final class UpCommand extends BaseCommand {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "180",
-      description = "How long the nodes may take to come up (default: ${DEFAULT-VALUE}).")
+      description = "How long the nodes may take to come up, or to load more of their data (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   private volatile boolean nodesHaveEnded;
@@ -162,10 +162,10 @@ final class UpCommand extends BaseCommand {
       started = cluster.startMissing();
       Duration limit = Duration.ofSeconds(timeoutSeconds);
       if (groups != null) {
-        cluster.awaitReady(started, limit);
+        cluster.awaitReady(started, limit, err()::println);
         ShardsCommand.grow(new ShardsClient(cluster.file().voters(), limit), groups, err());
       }
-      report(cluster.awaitReady(started, limit), started);
+      report(cluster.awaitReady(started, limit, err()::println), started);
     }
     return detach || started.isEmpty() ? ExitCode.OK : stay(started);
   }

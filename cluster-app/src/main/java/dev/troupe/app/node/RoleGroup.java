@@ -128,6 +128,8 @@ public final class RoleGroup implements AutoCloseable {
     ServiceStatus status;
     if (own.role() == RaftStatus.RoleName.STOPPED) {
       status = ServiceStatus.unready("its member has stopped for good; the node's log says why");
+    } else if (own.loading().isPresent()) {
+      status = ServiceStatus.loading(own.whyLoading().orElseThrow());
     } else if (own.term() > 0
         && (!own.configuration().isVoter(settings.name()) || own.hasUnknownStorage())) {
       status = ServiceStatus.unready(withoutVote);

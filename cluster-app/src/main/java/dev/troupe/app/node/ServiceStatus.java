@@ -27,6 +27,13 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
     return new ServiceStatus(Optional.of(problem), JsonNodeFactory.instance.objectNode());
   }
 
+  /** Of a part that cannot yet; {@code up} waits for it as long as its progress changes. */
+  public static ServiceStatus loading(String progress) {
+    ServiceStatus status = unready(progress);
+    status.details.put("loading", true);
+    return status;
+  }
+
   /**
    * Notes that the part refuses ordinary work or has lost something, though it serves. {@code
    * status}, its health route and a meter show that. The node stays ready.

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import java.util.function.Consumer;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import java.io.IOException;
@@ -108,8 +109,13 @@ public final class LocalCluster {
    * @throws CommandFailure when one of them ends or the time is up, with what is known of the cause
    */
   public ClusterView awaitReady(Map<Place, Process> started, Duration limit) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    started.keySet().forEach(place -> awaitOne(place, started, deadline));
+    return awaitReady(started, limit, line -> {});
+  }
+
+  /** Also tells every few seconds how far a node has come that is loading its data. */
+  public ClusterView awaitReady(Map<Place, Process> started, Duration limit, Consumer<String> progress) {
+    StartLimit time = new StartLimit(limit, progress, System::nanoTime);
+    started.keySet().forEach(place -> awaitOne(place, started, time));
     while (true) {
       failIfEnded(started);
       ClusterView view = view();
@@ -124,7 +130,8 @@ public final class LocalCluster {
       if (unready.isEmpty()) {
         return view;
       }
-      if (System.nanoTime() >= deadline || !Waits.pause(POLL)) {
+      awaited.forEach(time::see);
+      if (time.isOver() || !Waits.pause(POLL)) {
         throw new CommandFailure(
             ExitCode.FAILED,
             "not ready within " + limit.toSeconds() + " s: " + String.join(", ", unready));
@@ -133,14 +140,13 @@ public final class LocalCluster {
   }
 
   /** Each question takes processor time from the start, so only one node is asked at a time. */
-  private void awaitOne(Place place, Map<Place, Process> started, long deadline) {
-    Waits.until(
-        Duration.ofNanos(deadline - System.nanoTime()),
-        START_POLL,
-        () -> {
-          failIfEnded(started);
-          return client.ask(List.of(place)).get(0).unready().isEmpty();
-        });
+  private void awaitOne(Place place, Map<Place, Process> started, StartLimit time) {
+    NodeView node;
+    do {
+      failIfEnded(started);
+      node = client.ask(List.of(place)).get(0);
+      time.see(node);
+    } while (node.unready().isPresent() && !time.isOver() && Waits.pause(START_POLL));
   }
 
   private static void failIfEnded(Map<Place, Process> started) {

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -99,6 +100,15 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
               }
             });
     return problems;
+  }
+
+  /** How far those of its services have come that are still loading their data. */
+  List<String> loading() {
+    return services().properties().stream()
+        .map(Map.Entry::getValue)
+        .filter(service -> service.has("loading") && !service.path("ready").asBoolean())
+        .map(service -> place.name() + ": " + service.path("problem").asText())
+        .toList();
   }
 
   /** Whether one of its services tells of damage, though it may serve. */

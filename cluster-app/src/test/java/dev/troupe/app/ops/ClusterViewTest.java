@@ -1,5 +1,9 @@
 package dev.troupe.app.ops;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
+import java.time.Duration;
+import dev.troupe.app.node.ServiceStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -100,6 +104,30 @@ class ClusterViewTest {
         node,
         "\"ready\"",
         "\"ports\": {\"data\": 9999}, \"services\": " + services + ", \"ready\"");
+  }
+
+  private static NodeView loading(int applied) throws Exception {
+    String store = ServiceStatus.loading(applied + " of 9").json().toString();
+    return playing(node(1, "leader", 3, "\"n1\"", 9, applied), "{\"store\": " + store + "}");
+  }
+
+  @Test
+  void aNodeThatLoadsIsNotReadyAndIsAwaitedAsLongAsItGetsOn() throws Exception {
+    ClusterView view = new ClusterView(List.of(loading(3)));
+    assertThat(view.exitCode()).isEqualTo(ExitCode.DEGRADED);
+    assertThat(StatusTable.of(view)).containsPattern("n1 +store +3 of 9\n");
+
+    AtomicLong nanos = new AtomicLong();
+    List<String> lines = new ArrayList<>();
+    StartLimit limit = new StartLimit(Duration.ofSeconds(10), lines::add, nanos::get);
+    List<Boolean> over = new ArrayList<>();
+    for (int applied : List.of(3, 4, 5, 5, 5)) {
+      nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+      limit.see(loading(applied));
+      over.add(limit.isOver());
+    }
+    assertThat(over).containsExactly(false, false, false, false, true);
+    assertThat(lines).containsExactly("n1: 3 of 9", "n1: 4 of 9", "n1: 5 of 9");
   }
 
   @Test

@@ -37,6 +37,18 @@ public final class KvUsage {
   private volatile Figures mirrored;
   private volatile double largestShare = 1;
   private volatile Supplier<Optional<String>> noRoom = Optional::empty;
+  private volatile Supplier<Optional<String>> loading = Optional::empty;
+
+  /** Tells the front how far the store has come, while one of its groups loads. */
+  @InternalApi
+  public void followLoading(Supplier<Optional<String>> progress) {
+    loading = progress;
+  }
+
+  @InternalApi
+  public Optional<String> loading() {
+    return loading.get();
+  }
 
   /** Lets the members' disks limit the store, too. */
   @InternalApi

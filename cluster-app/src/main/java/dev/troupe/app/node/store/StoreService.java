@@ -123,10 +123,8 @@ public final class StoreService implements NodeService {
       store.look(groups);
       Optional<RaftStatus> member = groups.stream().filter(StoreService::isStore).findFirst();
       ServiceStatus status =
-          member
-              .flatMap(host::problem)
-              .or(store::problem)
-              .map(ServiceStatus::unready)
+          store.loading().map(ServiceStatus::loading)
+              .or(() -> member.flatMap(host::problem).or(store::problem).map(ServiceStatus::unready))
               .orElseGet(ServiceStatus::ready);
       status
           .details()

@@ -54,6 +54,7 @@ final class Front {
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile Users users;
+  volatile LoadingGate gate = LoadingGate.open();
   volatile Census census = NO_PEERS;
   volatile ClientPort sockets;
   volatile int port;
@@ -88,6 +89,13 @@ final class Front {
     this.status = status;
     this.removed = removed;
     this.budget = Budget.withinHeap(settings.maxBytesInFlight());
+  }
+
+  /** Lets commands get LOADING until the store has answered for the first time. */
+  void awaitLoading() {
+    Supplier<Optional<String>> progress =
+        () -> usage.loading().or(() -> status().flatMap(RaftStatus::whyLoading));
+    gate = new LoadingGate(new UnlessRemoved(group, removed), progress, System::nanoTime);
   }
 
   /** The way into the group for the connections of an event loop. */

@@ -1,5 +1,7 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.Resp;
+import java.util.Objects;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.GroupClient;
@@ -51,6 +53,7 @@ final class Pipeline {
   private final GroupClient group;
   private final RedisSettings settings;
   private final Budget budget;
+  private final LoadingGate gate;
   private final Runnable note;
   private final Runnable waker;
 
@@ -84,12 +87,14 @@ final class Pipeline {
       GroupClient group,
       RedisSettings settings,
       Budget budget,
+      LoadingGate gate,
       int largestReply,
       Runnable note,
       Runnable waker) {
     this.group = group;
     this.settings = settings;
     this.budget = budget;
+    this.gate = gate;
     this.bulkyEstimate = largestReply;
     this.note = note;
     this.waker = waker;
@@ -169,8 +174,15 @@ final class Pipeline {
     if (batch.isEmpty() || (batchHeld.getAsBoolean() && !hasWaitedLong())) {
       return;
     }
+    LoadingGate.State store = gate.state();
+    if (store == LoadingGate.State.UNDECIDED && !hasWaitedLong()) {
+      return;
+    }
     int failuresBefore = failuresEver.get(); // first: what fails from now on is seen later
-    if (failed || failures.get() > 0) {
+    if (store == LoadingGate.State.LOADING) {
+      failed = true; // what was sent behind it must not overtake it
+      refuse(Resp.error(gate.error()));
+    } else if (failed || failures.get() > 0) {
       refuse(Failures.reply(CallFailure.EARLIER_CALL_FAILED));
     } else if (budget.refuses(commandBytes + replyBytes.get())) {
       failed = true; // what was sent behind it must not overtake it
@@ -250,8 +262,9 @@ final class Pipeline {
         forget(request);
         request.answered(error, 0);
         broken |= request.isSilent();
-        commandBytes += error.length;
-        owed.add(new Ready(error));
+        byte[] reply = Objects.requireNonNullElse(request.renderWithout(), error);
+        commandBytes += reply.length;
+        owed.add(new Ready(reply));
       } else {
         owed.add((Ready) item);
       }

@@ -133,6 +133,7 @@ public final class RedisServer {
       BooleanSupplier removed,
       Consumer<ChannelPipeline> between) {
     Front front = new Front(group, settings, limits, usage, status, removed);
+    front.awaitLoading();
     Supplier<Loops> loops =
         () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
     return bind(front, system.settings().config(), Users.get(system), loops, between);

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class Redis implements AutoCloseable {
 
   final FakeGroup group;
+  final Front front;
   final RedisServer.Bound server;
 
   final Users users = new Users();
@@ -37,16 +38,11 @@ final class Redis implements AutoCloseable {
             new RaftStatus.Elections(0, 0),
             Optional.empty());
     RedisSettings settings = RedisSettings.of(config);
+    front = new Front(group, settings, KvSettings.of(config), group.usage, () -> Optional.of(status), () -> false);
     try {
       server =
           RedisServer.bind(
-                  new Front(
-                      group,
-                      settings,
-                      KvSettings.of(config),
-                      group.usage,
-                      () -> Optional.of(status),
-                      () -> false),
+                  front,
                   config,
                   users,
                   () -> RedisServer.ownLoops(settings),
