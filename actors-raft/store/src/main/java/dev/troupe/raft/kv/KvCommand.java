@@ -25,7 +25,7 @@ public final class KvCommand {
    * Counts the changes of what commands do; {@code INFO} shows it as {@code command_revision}. Do
    * not propose a command of a later one before the cluster version says that all members have it.
    */
-  public static final int REVISION = 6;
+  public static final int REVISION = 7;
 
   /** EVAL: the script is named by its SHA-1. */
   @InternalApi public static final int BY_DIGEST = 1;

@@ -91,7 +91,7 @@ public final class KvReader {
   }
 
   public boolean has(Revision change) {
-    return has(change.flag());
+    return change.isIn(flags & 0xff | (op == KvOp.EVAL ? Revision.flagsOfScript(second) : 0));
   }
 
   /** The first number as it is encoded: see {@link KvCommand#asAttempt}. */

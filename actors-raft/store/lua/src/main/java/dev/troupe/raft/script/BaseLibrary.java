@@ -19,7 +19,7 @@ final class BaseLibrary {
           .function("pairs", a -> Values.several(NEXT, a.table(1), null))
           .function("pcall", BaseLibrary::pcall)
           .function("rawequal", a -> a.run().operators.rawEqual(a.any(1), a.any(2)))
-          .function("rawget", a -> a.table(1).get(a.any(2), a.budget()))
+          .function("rawget", BaseLibrary::rawGet)
           .function("rawset", BaseLibrary::rawSet)
           .function("select", BaseLibrary::select)
           .function("setmetatable", BaseLibrary::setMetatable)
@@ -52,8 +52,9 @@ final class BaseLibrary {
   }
 
   private static Object unknownGlobal(Args a) {
-    throw new ScriptError(
-        "Script attempted to access nonexistent global variable '" + a.string(2) + "'");
+    String name = a.string(2);
+    String why = "Script attempted to access nonexistent global variable '" + name + "'";
+    throw MissingNames.GLOBALS.contains(name) ? a.budget().lack(why) : new ScriptError(why);
   }
 
   private static Object check(Args a) {
@@ -100,6 +101,12 @@ final class BaseLibrary {
     return table;
   }
 
+  private static Object rawGet(Args a) {
+    Object value = a.table(1).get(a.any(2), a.budget());
+    if (value == null) a.run().onNil(a.table(1), a.get(2));
+    return value;
+  }
+
   private static Object rawSet(Args a) {
     a.table(1).set(a.any(2), a.any(3), a.budget());
     return a.get(1);
@@ -117,6 +124,7 @@ final class BaseLibrary {
     try {
       return Closure.ofChunk(Code.compile(source, "[string]", a.budget()), a.run().globals());
     } catch (ScriptError e) {
+      if (e.isOfLimit() && a.budget().raisesRefusals) throw Refusal.tooLarge((String) e.value(""));
       a.budget().steps(Run.STEPS_PER_SYNTAX_ERROR);
       return Values.several(null, e.value(""));
     }

@@ -47,6 +47,9 @@ public final class Budget {
   /** Null if a reply counts as the script's memory. */
   LongPredicate admitsReply;
 
+  /** False: a limit or a missing feature is an error like the script's own. */
+  boolean raisesRefusals;
+
   private long mostSteps;
   private final long mostBytes;
   private int exceeded;
@@ -87,6 +90,17 @@ public final class Budget {
   /** The judge gets the size of each reply before that is made. No limit strikes after its yes. */
   public void admitRepliesBy(LongPredicate judge) {
     admitsReply = judge;
+  }
+
+  /** Whether the next runs end with a {@link Refusal} where Redis would go on. */
+  public void raiseRefusals(boolean raises) {
+    raisesRefusals = raises;
+  }
+
+  /** Returns the script's error for what the engine lacks, unless that is a refusal. */
+  ScriptError lack(String why) {
+    if (raisesRefusals) throw Refusal.unsupported(why);
+    return new ScriptError(why);
   }
 
   /** The memory that the running script did not hold when that was last measured. */

@@ -39,12 +39,12 @@ final class Code {
       var tokens = new ByteArrayInputStream(Values.bytes(lexer.rewrite()));
       return new Code(chunk, LuaC.instance.compile(tokens, "="), lexer);
     } catch (ScriptError e) {
-      throw ScriptError.of(e.value(chunk + ":" + lexer.line() + ": "));
+      throw e.at(chunk + ":" + lexer.line() + ": ");
     } catch (LuaError e) {
       throw ScriptError.of(chunk + reworded(e.getMessage()));
     } catch (IOException | NullPointerException | IndexOutOfBoundsException e) {
       // LuaJ fails in this way while it words the error for too many locals or upvalues.
-      throw ScriptError.of(chunk + ": too many local variables or upvalues");
+      throw ScriptError.ofLimit(chunk + ": too many local variables or upvalues");
     }
   }
 

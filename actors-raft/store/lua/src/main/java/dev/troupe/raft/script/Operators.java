@@ -38,7 +38,10 @@ final class Operators {
       Object value = target instanceof Table table ? table.get(key, budget) : null;
       if (value != null) return value;
       Object handler = metamethod(target, "__index");
-      if (handler == null && target instanceof Table) return null;
+      if (handler == null && target instanceof Table table) {
+        run.onNil(table, key);
+        return null;
+      }
       if (handler == null) throw run.typeError("index", target);
       if (Values.isFunction(handler)) return run.callForOne(handler, target, key);
       budget.steps(3);

@@ -50,7 +50,7 @@ final class ParserLimits {
       case ";", "local", "return", "for", "then" -> scope.commas = 0;
       case "," -> {
         if (scope.block && ++scope.commas + scope.outerCommas > MAX_COMMAS)
-          throw new ScriptError("statement has too many variables or values");
+          throw ScriptError.ofLimit("statement has too many variables or values");
         budget.scan(scope.commas);
       }
       case "and", "or", "else", "elseif", "break" -> budget.steps(++jumps / 3 + outer.size());

@@ -1,5 +1,7 @@
 package dev.troupe.raft.script;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +16,8 @@ final class ReplyWriter {
   private final IntConsumer types;
   private final boolean resp3;
   private final boolean scriptResp3;
+  private final Set<Table> deepTables = new HashSet<>();
+  private boolean repeats;
 
   private ReplyWriter(
       Budget budget,
@@ -65,7 +69,7 @@ final class ReplyWriter {
   }
 
   private void write(Object value, int depth) {
-    if (depth > Budget.DEPTH) line('-', "ERR reached lua stack limit");
+    if (depth > Budget.DEPTH) tooDeep();
     else if (value instanceof String text) bulk('$', text);
     else if (value instanceof Double number) number(':', Numbers.toLong(number));
     else if (value instanceof Table table) table(table, depth + 1);
@@ -74,8 +78,15 @@ final class ReplyWriter {
     else out.accept(resp3 ? "_\r\n" : "$-1\r\n");
   }
 
+  /** Redis gives this error for a cycle, but takes much deeper tables. */
+  private void tooDeep() {
+    if (budget.raisesRefusals && !repeats) throw new Budget.Exceeded(Budget.DEPTH + " levels of nesting");
+    line('-', "ERR reached lua stack limit");
+  }
+
   private void table(Table table, int depth) {
     budget.steps(8);
+    if (depth > Budget.DEPTH / 2 && !repeats) repeats = !deepTables.add(table);
     if (table.field("err") instanceof String text) {
       line('-', clean(text));
     } else if (table.field("ok") instanceof String text) {

@@ -34,11 +34,15 @@ final class Run {
   private Table globals;
   private int protectedCalls;
 
+  /** The last of the {@link MissingNames} for which the script has got nil; else null. */
+  private String missed;
+
   Run(Budget budget, long seed, ScriptEngine.Commands commands) {
     this.budget = budget;
     operators = new Operators(this);
     // Deep JSON then meets the limit of nesting, which no script can take for a syntax error.
     if (budget.collects()) json.decodeDepth.value = JSON_DEPTH_OF_REDIS;
+    if (budget.raisesRefusals) json.encodeDepth.value = JSON_DEPTH_OF_REDIS;
     redis = new RedisLibrary(commands);
     random = new Random(MathLibrary.scramble(seed));
   }
@@ -55,18 +59,40 @@ final class Run {
         Object result = callForOne(Closure.ofChunk(script.code(), globals));
         return ReplyWriter.reply(result, budget, protocol, redis.protocol());
       } catch (ScriptError e) {
-        return failure(script, message(caught(e, 0)));
+        String message = message(caught(e, 0));
+        if (missed != null) throw lackOfMissed(message);
+        return failure(script, message);
       }
+    } catch (Refusal e) {
+      throw e.at(position(script));
     } catch (Budget.Exceeded e) {
       budget.noteExceeded();
+      if (budget.raisesRefusals) throw Refusal.tooLarge(e.getMessage() + position(script));
       return failure(script, "ERR " + e.getMessage());
     } catch (RedisLibrary.CommandFailure e) {
       throw e.failure;
     } catch (RuntimeException e) {
       // Thrown on, it would stop every replica at each replay. Its text may differ between JVMs.
       LOG.error("The script engine failed in script {}", script.sha(), e);
-      return failure(script, "ERR Internal error of the script engine");
+      String why = "Internal error of the script engine";
+      if (budget.raisesRefusals) throw Refusal.unsupported(why + position(script));
+      return failure(script, "ERR " + why);
     }
+  }
+
+  /**
+   * A table has no value for a key. A script may test for a missing name and do without it, so it
+   * is refused only if it then uses a nil, or fails.
+   */
+  void onNil(Table table, Object key) {
+    if (budget.raisesRefusals && table.isFrozen() && key instanceof String name) {
+      String full = MissingNames.of(table, name, globals);
+      missed = full == null ? missed : full;
+    }
+  }
+
+  private Refusal lackOfMissed(String consequence) {
+    return Refusal.unsupported("the store lacks " + missed + ": " + consequence);
   }
 
   /**
@@ -101,13 +127,15 @@ final class Run {
   }
 
   private byte[] failure(Script script, String message) {
+    return ReplyWriter.error(message + position(script));
+  }
+
+  private String position(Script script) {
     for (int i = stack.size() - 1; i >= 0; i--) {
       Frame frame = stack.get(i);
-      if (frame != null)
-        return ReplyWriter.error(
-            message + " script: " + script.sha() + ", on @" + frame.position() + ".");
+      if (frame != null) return " script: " + script.sha() + ", on @" + frame.position() + ".";
     }
-    return ReplyWriter.error(message);
+    return "";
   }
 
   Object callForOne(Object function, Object... args) {
@@ -172,6 +200,7 @@ final class Run {
   }
 
   ScriptError typeError(String action, Object value) {
+    if (value == null && missed != null) throw lackOfMissed("attempt to " + action + " a nil value");
     String variable = frame(0) == null ? null : frame(0).describe(value);
     String type = "a " + Values.type(value) + " value";
     return ScriptError.of(

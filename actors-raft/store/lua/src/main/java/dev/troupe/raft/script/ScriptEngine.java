@@ -81,7 +81,11 @@ public final class ScriptEngine {
     return run(source, keys, args, seed, protocol, commands, new Budget());
   }
 
-  /** Runs a script on a budget that it shares with others, such as those of one transaction. */
+  /**
+   * Runs a script on a budget that it shares with others, such as those of one transaction.
+   *
+   * @throws Refusal if the budget {@linkplain Budget#raiseRefusals raises} them
+   */
   public byte[] run(
       byte[] source,
       List<byte[]> keys,

@@ -6,6 +6,7 @@ final class ScriptError extends RuntimeException {
 
   private final transient Object value;
   private final boolean needsPosition;
+  private boolean ofLimit;
 
   /** An error of the runtime. The script sees its position before the message. */
   ScriptError(String message) {
@@ -21,6 +22,22 @@ final class ScriptError extends RuntimeException {
   /** An error whose value reaches the script as it is. */
   static ScriptError of(Object value) {
     return new ScriptError(value, false);
+  }
+
+  /** An error of the compiler for code that Redis' compiler may take. */
+  static ScriptError ofLimit(String message) {
+    ScriptError error = of(message);
+    error.ofLimit = true;
+    return error;
+  }
+
+  boolean isOfLimit() {
+    return ofLimit;
+  }
+
+  /** The same with its position. */
+  ScriptError at(String position) {
+    return ofLimit ? ofLimit(position + value) : of(value(position));
   }
 
   Object value(String position) {

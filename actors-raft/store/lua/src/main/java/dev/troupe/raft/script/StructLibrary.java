@@ -5,6 +5,8 @@ import java.util.List;
 
 /** {@code struct}: binary records. Native sizes and byte order are those of x86-64 everywhere. */
 final class StructLibrary {
+  private static final int MAX_BYTES_IN_REDIS = 32;
+
   static final Table TABLE =
       new Library()
           .function("pack", a -> new StructLibrary(a).pack())
@@ -54,8 +56,10 @@ final class StructLibrary {
       case 'c' -> count(1);
       case 'i', 'I' -> {
         int bytes = count(4);
-        if (bytes > 8)
-          throw new ScriptError("integral size " + bytes + " is larger than limit of 8");
+        if (bytes > 8) {
+          String why = "integral size " + bytes + " is larger than limit of 8";
+          throw bytes > MAX_BYTES_IN_REDIS ? new ScriptError(why) : args.budget().lack(why);
+        }
         yield bytes;
       }
       default -> throw args.bad(1, "invalid format option '" + (char) option + "'");

@@ -251,6 +251,9 @@ final class CommandTable {
     if (op == KvOp.EVAL) {
       Revision.REACHES_SLOTS.mark(payload);
       Revision.STRICT_ERRORS.mark(payload);
+      if (front.clusterVersion.getAsInt() >= 7) {
+        Revision.TYPED_REFUSALS.mark(payload);
+      }
       payload = KvCommand.asAttempt(Revision.COLLECTIONS.mark(payload), front.memoryOfEntry());
     }
     if (op == KvOp.COLLECTION_WRITE && spec.name().equals("publish")) {

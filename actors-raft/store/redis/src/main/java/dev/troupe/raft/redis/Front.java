@@ -1,5 +1,7 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.version.ClusterVersion;
+import java.util.function.IntSupplier;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;
@@ -54,6 +56,7 @@ final class Front {
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile Users users;
+  volatile IntSupplier clusterVersion = () -> ClusterVersion.OF_PROGRAM;
   volatile LoadingGate gate = LoadingGate.open();
   volatile Census census = NO_PEERS;
   volatile ClientPort sockets;

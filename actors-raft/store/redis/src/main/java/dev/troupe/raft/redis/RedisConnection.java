@@ -122,6 +122,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   }
 
   private byte[] noted(byte[] reply) {
+    return front.refusals.note(Refusals.coded(reply), client.address);
+  }
+
+  /** Its refusals have their codes already, and its own errors may have any text. */
+  private byte[] notedOfScript(byte[] reply) {
     return front.refusals.note(reply, client.address);
   }
 
@@ -166,7 +171,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (!client.wantsReply()) {
       request.silence();
     }
-    request.countIn(executing, client.lastCommand.equals("exec") ? this::notedOfExec : this::noted);
+    request.countIn(
+        executing,
+        client.lastCommand.equals("exec")
+            ? this::notedOfExec
+            : request.isScript() ? this::notedOfScript : this::noted);
     pipeline.add(request);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.version.ClusterVersion;
 import com.typesafe.config.Config;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.ClientPort;
@@ -134,6 +135,7 @@ public final class RedisServer {
       Consumer<ChannelPipeline> between) {
     Front front = new Front(group, settings, limits, usage, status, removed);
     front.awaitLoading();
+    front.clusterVersion = ClusterVersion.get(system)::current;
     Supplier<Loops> loops =
         () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
     return bind(front, system.settings().config(), Users.get(system), loops, between);
@@ -142,8 +144,7 @@ public final class RedisServer {
   /**
    * The same, for callers that name a revision.
    *
-   * @param revision is not asked, as all members that can share a group have {@link
-   *     KvCommand#REVISION}
+   * @param revision is not asked, as the cluster version tells which {@link KvCommand#REVISION} all members have
    */
   public static CompletionStage<Bound> bind(
       ActorSystem<?> system,

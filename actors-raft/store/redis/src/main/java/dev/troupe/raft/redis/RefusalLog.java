@@ -24,18 +24,17 @@ final class RefusalLog {
     this.refusals = refusals;
   }
 
-  /** Takes any reply, and returns it with {@linkplain Refusals#coded its code}. */
+  /** Takes any reply that has {@linkplain Refusals#coded its code}, and returns it. */
   byte[] note(byte[] reply, String client) {
     if (reply[0] != '-') {
       return reply;
     }
-    byte[] coded = Refusals.coded(reply);
-    String text = Refusals.text(coded);
+    String text = Refusals.text(reply);
     if (Stream.of("TOOLARGE ", "OOM ", "BUSY ").anyMatch(text::startsWith)
         || text.endsWith(" is undone)")) {
       log(client, text.substring(0, Math.min(text.length(), LONGEST_TEXT)));
     }
-    return coded;
+    return reply;
   }
 
   private synchronized void log(String client, String text) {

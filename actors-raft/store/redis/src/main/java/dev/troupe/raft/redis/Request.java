@@ -183,6 +183,10 @@ final class Request implements Pipeline.Item {
     return substitute != null && resp2 ? Resp2.of(substitute) : substitute;
   }
 
+  boolean isScript() {
+    return !opensSession && KvCommand.op(payload) == KvOp.EVAL;
+  }
+
   /** True if it must go through the log. */
   boolean isCommand() {
     return !query || session != Call.NO_SESSION;

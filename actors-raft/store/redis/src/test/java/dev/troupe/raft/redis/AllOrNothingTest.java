@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.script.ScriptEngine;
@@ -60,6 +61,7 @@ class AllOrNothingTest {
           TOOLARGE    | EVAL return(string.rep('x',5000)) 0
           TOOLARGE    | EVAL pcall(string.rep,'x',2^30) 0
           UNSUPPORTED | EVAL redis.pcall('pfadd','a','b') 0
+          UNSUPPORTED | EVAL pcall(cjson.new) 0
           """)
   void aRefusalUndoesItsTransaction(String code, String command) {
     fill();
@@ -92,6 +94,20 @@ class AllOrNothingTest {
           UNSUPPORTED | coroutine.create(type)
           UNSUPPORTED | cjson.new()
           UNSUPPORTED | struct.pack('i16', 1)
+          UNSUPPORTED | local new = cjson.new new()
+          UNSUPPORTED | local function f(g) return g() end pcall(f, redis.acl_check_cmd)
+          UNSUPPORTED | xpcall(rawget(string, 'dump'), type)
+          UNSUPPORTED | assert(cjson.new, 'needs it')
+          UNSUPPORTED | return 'v' .. cmsgpack._VERSION
+          UNSUPPORTED | pcall(loadstring('return coroutine.wrap(type)'))
+          UNSUPPORTED | pcall(struct.pack, 'i16', 1)
+          UNSUPPORTED | redis.pcall('info')
+          UNSUPPORTED | redis.pcall('sort_ro', 'list')
+          UNSUPPORTED | redis.call('readonly')
+          UNSUPPORTED | error('no: ' .. redis.pcall('hexpire', 'h', 1).err)
+          TOOLARGE    | local t = {} for i = 1, 300 do t = {t} end pcall(cjson.encode, t)
+          TOOLARGE    | local t = {} for i = 1, 300 do t = {t} end return t
+          TOOLARGE    | loadstring('return 1' .. (',1'):rep(500))
           """)
   void aRefusalUndoesItsScript(String code, String rest) {
     fill();
@@ -121,11 +137,44 @@ class AllOrNothingTest {
   }
 
   @Test
-  void aScriptMayUseAnyCodeAndProbeTheServer() {
+  void aScriptMayUseAnyCodeAndTestForAMissingName() {
+    client.ask("SELECT 15");
     assertThat(
-            eval("redis.call('incr', 'n') redis.pcall('info') return {err = 'UNSUPPORTED type'}"))
+            eval("if not cjson.new then redis.call('incr', 'n') end return {err = 'UNSUPPORTED type'}"))
         .isEqualTo("-UNSUPPORTED type");
     assertThat(client.ask("GET n")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "local t = {} t.new()",
+        "error('integral size 9 is larger than limit of 8')",
+        "error({err = 'ERR Script exceeded the limit of my patience'})",
+        "return redis.error_reply('ERR the queue is over troupe.kv.max-bytes')",
+        "redis.call('nonsense')",
+        "struct.pack('i33', 1)"
+      })
+  void aScriptsOwnErrorUndoesNothingWhateverItsText(String rest) {
+    assertThat(eval("redis.call('incr', 'n') " + rest)).startsWith("-ERR ");
+    assertThat(client.ask("GET n")).isEqualTo("1");
+  }
+
+  /** These are the results of release 0.6, whose members may apply the same entries. */
+  @Test
+  void beforeTheClusterVersionRisesTheTextOfAnErrorDecides() {
+    redis.front.clusterVersion = () -> 6;
+    assertThat(
+            Stream.of(
+                    "local new = cjson.new new()",
+                    "pcall(cjson.new) redis.pcall('info') redis.pcall('hexpire')",
+                    "local t = {} t.new()",
+                    "redis.call('info')",
+                    "error({err = 'ERR Script exceeded the limit of my patience'})",
+                    "local t = {} for i = 1, 300 do t = {t} end cjson.encode(t)")
+                .map(rest -> eval("redis.call('incr', 'n') " + rest + " return 0").split(" ", 2)[0]))
+        .containsExactly("-ERR", ":0", "-UNSUPPORTED", "-UNSUPPORTED", "-TOOLARGE", "-TOOLARGE");
+    assertThat(client.ask("GET n")).isEqualTo("2");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.FakeOutcomes;
@@ -247,7 +248,7 @@ final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
         read.op(),
         flags,
         read.number(),
-        read.second(),
+        read.op() == KvOp.EVAL ? read.second() & Databases.FLAG_BITS : read.second(),
         (read.op() == KvOp.EXEC ? arguments.map(this::entry) : arguments).toArray(byte[][]::new));
   }
 

@@ -3,7 +3,8 @@ package dev.troupe.raft.kv.migration;
 /**
  * A change of what the store's commands do. A bit in a command's flags asks for it, and the changes
  * of one release may share a bit. The Redis port sets all that apply to a command; an entry of an
- * earlier release lacks some, and is applied without them.
+ * earlier release lacks some, and is applied without them. The byte of flags is full, so the bits
+ * from 8 on stand in the second number of EVAL, above its database.
  */
 public enum Revision {
   /**
@@ -40,7 +41,14 @@ public enum Revision {
    * Scripts, transactions and commands on collections, since 0.6: they may do more work, which is
    * counted more closely, and have larger replies. A script's stream entries are bounded as others.
    */
-  MEASURED_LIMITS(6);
+  MEASURED_LIMITS(6),
+  /**
+   * EVAL, from the cluster version 7 on: a refusal is known where it arises, and passes through
+   * {@code pcall}. Without it, the {@linkplain RefusalTexts text of the script's error} decides.
+   */
+  TYPED_REFUSALS(8);
+
+  private static final int DATABASE_BITS = 4;
 
   private final int bit;
 
@@ -58,9 +66,22 @@ public enum Revision {
     return (flags & flag()) != 0;
   }
 
+  /** The flags from bit 8 on, of a script with this second number. */
+  public static int flagsOfScript(long second) {
+    return (int) (second >> DATABASE_BITS) << Byte.SIZE;
+  }
+
   /** Asks for it in a command that is not submitted yet, and returns that command. */
   public byte[] mark(byte[] command) {
-    command[1] |= (byte) flag();
+    if (bit < Byte.SIZE) {
+      command[1] |= (byte) flag();
+      return command;
+    }
+    int second = 3; // behind the first varint; it has one byte, whose lowest bit is the sign
+    while (command[second - 1] < 0) {
+      second++;
+    }
+    command[second] |= (byte) (flag() >> Byte.SIZE << DATABASE_BITS << 1);
     return command;
   }
 }

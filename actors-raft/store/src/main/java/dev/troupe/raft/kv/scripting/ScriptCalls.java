@@ -50,6 +50,7 @@ final class ScriptCalls {
   private boolean selectRefused;
   private int revisions;
   private boolean metLimit;
+  private String lack; // the last error for a command that only Redis after 7.0 has
   private int database;
   private ScriptReach reach; // null: any key
 
@@ -70,6 +71,9 @@ final class ScriptCalls {
     if (eval.has(Revision.STRICT_ERRORS)) {
       revisions |= Revision.STRICT_ERRORS.flag();
     }
+    if (eval.has(Revision.TYPED_REFUSALS)) {
+      revisions |= Revision.TYPED_REFUSALS.flag();
+    }
     if (eval.has(Revision.COLLECTIONS)) {
       revisions |= Revision.COLLECTIONS.flag() | (eval.isAttempt() ? Revision.ATTEMPTS.flag() : 0);
       database = (int) eval.second() & Databases.FLAG_BITS;
@@ -81,13 +85,17 @@ final class ScriptCalls {
     return metLimit;
   }
 
+  /** True if the script has not done without such a command, but passed its error on. */
+  boolean hasFailedForLack(byte[] reply) {
+    return lack != null && reply[0] == '-' && Refusals.text(reply).contains(lack);
+  }
+
   /** The reply to one command, which has at least a name. */
   byte[] call(List<byte[]> words, boolean resp2) {
     Words command = new Said(words, time, share.random, revisions, database, resp2);
     byte[] reply = answer(command);
     if (share.attempt != null) {
-      // A script that probes for a command may catch the error, and do without.
-      return Refusals.isOfUnknownCommand(reply) ? reply : share.attempt.accept(reply);
+      return share.attempt.accept(reply);
     }
     metLimit |= reply[0] == '-' && LIMIT.matcher(new String(reply, ISO_8859_1)).lookingAt();
     return reply;
@@ -116,11 +124,15 @@ final class ScriptCalls {
       selectRefused = false;
       return Resp.OK;
     }
+    if (c.has(Revision.TYPED_REFUSALS)) {
+      Missing.refuseInScript(c);
+    }
     if (strict && !(c.has(Revision.ATTEMPTS) && Missing.isProbedFor(c))) {
       Missing.refuseCommand(c);
     }
-    throw new CommandException(
-        "ERR Unknown Redis command called from script: '" + c.excerpt(0) + "'");
+    String unknown = "Unknown Redis command called from script: '" + c.excerpt(0) + "'";
+    lack = Missing.isProbedFor(c) ? unknown : lack;
+    throw new CommandException("ERR " + unknown);
   }
 
   private byte[] execute(KvSyntax.Form form, Words command) throws CommandException {

@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv.scripting;
 
+import dev.troupe.raft.kv.migration.RefusalTexts;
+import dev.troupe.raft.script.Refusal;
 import static dev.troupe.raft.kv.KvCommand.FIRST_SCRIPT_KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -138,16 +140,36 @@ public final class Scripts {
       boolean alone = room == Long.MAX_VALUE;
       share.interpreter.admitRepliesBy(
           alone ? share.attempt::endsWithReplyOf : size -> size <= most);
-      byte[] reply = run.get();
-      // A refused command has ended the run already, so any other code than ERR is the script's
-      // own.
-      return Refusals.lacksCode(reply) ? share.attempt.accept(reply) : reply;
+      share.interpreter.raiseRefusals(ask.has(Revision.TYPED_REFUSALS));
+      return ask.has(Revision.TYPED_REFUSALS) ? unlessRefused(run, calls) : judgedByText(run.get());
     }
     if (ask.has(Revision.COLLECTIONS)) {
       return wholeOrNot(store, run, calls, most);
     }
     byte[] reply = run.get();
     return reply.length > most ? KvErrors.SCRIPT_REPLY_TOO_LARGE : reply;
+  }
+
+  /** A refused command ends the run by itself. */
+  private byte[] unlessRefused(Supplier<byte[]> run, ScriptCalls calls) {
+    byte[] reply;
+    try {
+      reply = run.get();
+    } catch (Refusal refusal) {
+      return share.attempt.accept(refusal.reply());
+    }
+    return calls.hasFailedForLack(reply)
+        ? share.attempt.accept(Resp.error("UNSUPPORTED " + Refusals.text(reply).replaceFirst("^ERR ", "")))
+        : reply;
+  }
+
+  /** A refused command has ended the run already, so any other code than ERR is the script's own. */
+  private byte[] judgedByText(byte[] reply) {
+    String code = RefusalTexts.code(reply);
+    if (Refusals.lacksCode(reply) || code != null) {
+      share.attempt.accept(code == null ? reply : Refusals.withCode(code, reply));
+    }
+    return reply;
   }
 
   /** Redis has no such limits, so no script expects to be stopped half-way. */

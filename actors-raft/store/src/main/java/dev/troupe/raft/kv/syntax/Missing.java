@@ -41,14 +41,29 @@ public final class Missing {
               .split("\\s+"));
 
   /** The missing commands that Redis 6.0 lacks, too. */
-  static final Set<String> RECENT =
+  private static final Set<String> RECENT =
       Set.of(
           """
           hexpire hexpireat hexpiretime hgetdel hgetex hpersist hpexpire hpexpireat hpexpiretime
           hpttl hsetex httl geosearch geosearchstore fcall fcall_ro sort_ro spublish"""
               .split("\\s+"));
 
+  /** The further commands that a script may call in Redis 7.0, and cannot here. */
+  private static final Set<String> IN_SCRIPTS =
+      Set.of(
+          """
+          asking cluster command geosearch geosearchstore info lastsave lolwut pfdebug pfselftest
+          pubsub readonly readwrite restore-asking slowlog sort_ro spublish"""
+              .split("\\s+"));
+
   private Missing() {}
+
+  /** Throws if argument 0 names one of {@link #IN_SCRIPTS}. */
+  public static void refuseInScript(Words c) throws CommandException {
+    if (IN_SCRIPTS.contains(c.excerpt(0).toLowerCase(Locale.ROOT))) {
+      throw CommandException.refusal("UNSUPPORTED a script cannot call '" + c.excerpt(0) + "'");
+    }
+  }
 
   /**
    * True for a command that libraries try, and do without if they get the error of an old Redis.

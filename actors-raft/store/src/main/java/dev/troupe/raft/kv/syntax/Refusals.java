@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
  * They get the codes TOOLARGE and UNSUPPORTED, because phpredis raises no exception for ERR.
  *
  * <p>Many of them begin with ERR where they arise. They must, since a script in an old log entry
- * may have stored the text. For the same reason a change here needs a new revision.
+ * may have stored the text. For the same reason a change here needs a new revision, and a new
+ * refusal has its code from the start. Only the store's own errors may be judged here: a script can
+ * give any text.
  */
 public final class Refusals {
   private static final Pattern CODED = Pattern.compile("-(TOOLARGE|UNSUPPORTED|NODB) ");
@@ -21,7 +23,6 @@ public final class Refusals {
           "the script's commands are over",
           "a script may (add|publish) at most",
           "Script exceeded the limit of",
-          "\\S+ Cannot serialise, excessive nesting \\(201\\)",
           "Error compiling script .*too many (local )?variables or (upvalues|values)");
 
   private static final Pattern MISSING =
@@ -30,16 +31,7 @@ public final class Refusals {
           "a key cannot begin with",
           "the store evicts no keys",
           "Bad data format: the store",
-          "unknown subcommand '(?i:help|stats|doctor|purge|malloc-stats|debug)' of (OBJECT|MEMORY|SCRIPT)",
-          "Internal error of the script engine",
-          "Unknown Redis command called from script: '(?i:info|cluster|command|pubsub|lastsave|lolwut|slowlog|"
-              + String.join("|", Missing.RECENT)
-              + ")'",
-          "\\S+ Script attempted to access nonexistent global variable '(coroutine|load|getfenv|setfenv|newproxy|gcinfo|arg)'",
-          "\\S+ attempt to call field '(dump|new|acl_check_cmd)' \\(a nil",
-          "\\S+ integral size \\d+ is larger than limit of 8");
-
-  private static final Pattern UNKNOWN_COMMAND = errors("Unknown Redis command");
+          "unknown subcommand '(?i:help|stats|doctor|purge|malloc-stats|debug)' of (OBJECT|MEMORY|SCRIPT)");
 
   private static final int HEAD_BYTES = 256;
 
@@ -58,14 +50,15 @@ public final class Refusals {
     return begins(reply, LIMIT) || begins(reply, MISSING);
   }
 
-  public static boolean isOfUnknownCommand(byte[] reply) {
-    return begins(reply, UNKNOWN_COMMAND);
-  }
-
   /** Gives a refusal its code, and returns any other reply as it is. */
   public static byte[] coded(byte[] reply) {
     String code = begins(reply, LIMIT) ? "TOOLARGE" : begins(reply, MISSING) ? "UNSUPPORTED" : null;
-    return code == null ? reply : error(code + text(reply).substring("ERR".length()));
+    return code == null ? reply : withCode(code, reply);
+  }
+
+  /** Puts a code in the place of an error's ERR. */
+  public static byte[] withCode(String code, byte[] error) {
+    return error(code + text(error).substring("ERR".length()));
   }
 
   /** The reply of a script or transaction that a refusal has ended. */
