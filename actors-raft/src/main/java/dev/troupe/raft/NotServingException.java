@@ -10,7 +10,11 @@ public final class NotServingException extends RuntimeException {
   NotServingException(CallFailure failure, RaftStatus status) {
     super(
         "group %s does not serve on %s (%s): %s"
-            .formatted(status.group(), status.member(), status.loading().isPresent() ? "LOADING" : failure, advice(failure, status)));
+            .formatted(
+                status.group(),
+                status.member(),
+                status.loading().isPresent() ? "LOADING" : failure,
+                advice(failure, status)));
   }
 
   private static String advice(CallFailure failure, RaftStatus status) {

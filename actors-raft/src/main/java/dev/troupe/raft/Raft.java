@@ -1,7 +1,5 @@
 package dev.troupe.raft;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Executor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.Lanes;
@@ -23,6 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
@@ -222,9 +222,9 @@ public final class Raft implements Extension {
   }
 
   /**
-   * Completes when the group has committed and answered a request of this node, and this node's member has applied what was committed before its start. That needs a
-   * majority of the members, so start them all before you wait for one. The state machine does not
-   * see the request.
+   * Completes when the group has committed and answered a request of this node, and this node's
+   * member has applied what was committed before its start. That needs a majority of the members,
+   * so start them all before you wait for one. The state machine does not see the request.
    *
    * @return fails with a {@link NotServingException} after the timeout, or at once if the queue of
    *     this node's client is full
@@ -256,8 +256,10 @@ public final class Raft implements Extension {
                 return CompletableFuture.completedStage(null);
               }
               return RaftClock.system().monotonicNanos() - deadline >= 0
-                  ? CompletableFuture.failedStage(new NotServingException(CallFailure.NO_LEADER, status))
-                  : CompletableFuture.completedStage(group).thenComposeAsync(again -> whenLoaded(group, started, deadline), soon);
+                  ? CompletableFuture.failedStage(
+                      new NotServingException(CallFailure.NO_LEADER, status))
+                  : CompletableFuture.completedStage(group)
+                      .thenComposeAsync(again -> whenLoaded(group, started, deadline), soon);
             });
   }
 

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -154,7 +154,9 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.setup = setup;
     this.member = member;
     this.slice = new TimeSlice(setup.clock());
-    this.cost = new ReplayCost(RaftSettings.replay(context.getSystem().settings().config(), setup.group()).time());
+    this.cost =
+        new ReplayCost(
+            RaftSettings.replay(context.getSystem().settings().config(), setup.group()).time());
     this.machine = MachineFaults.make(setup);
     this.onDisk =
         setup.snapshots() instanceof CheckpointFiles files
@@ -536,7 +538,8 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     }
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(timed(() -> restorer.failureOfReading(snapshot), 0), blocking),
+            CompletableFuture.supplyAsync(
+                timed(() -> restorer.failureOfReading(snapshot), 0), blocking),
             (failure, error) ->
                 new Restored(snapshot, error == null ? failure : Optional.of(error)));
     return awaiting(Restored.class, this::onRestored);

@@ -1,10 +1,10 @@
 package dev.troupe.raft;
 
-import org.apache.pekko.annotation.InternalApi;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How one member of a group stands, as it knows itself.
@@ -41,8 +41,35 @@ public record RaftStatus(
     Optional<Loading> loading) {
 
   /** Of a member that is not loading. */
-  public RaftStatus(String group, String member, RoleName role, long term, Optional<String> leader, long commit, long applied, long lastIndex, long snapshotIndex, Configuration configuration, OnDisk disk, Elections elections, Optional<Leading> leading) {
-    this(group, member, role, term, leader, commit, applied, lastIndex, snapshotIndex, configuration, disk, elections, leading, Optional.empty());
+  public RaftStatus(
+      String group,
+      String member,
+      RoleName role,
+      long term,
+      Optional<String> leader,
+      long commit,
+      long applied,
+      long lastIndex,
+      long snapshotIndex,
+      Configuration configuration,
+      OnDisk disk,
+      Elections elections,
+      Optional<Leading> leading) {
+    this(
+        group,
+        member,
+        role,
+        term,
+        leader,
+        commit,
+        applied,
+        lastIndex,
+        snapshotIndex,
+        configuration,
+        disk,
+        elections,
+        leading,
+        Optional.empty());
   }
 
   /**
@@ -54,7 +81,8 @@ public record RaftStatus(
   public record Loading(long applied, long target, long snapshotBytes) {
     @Override
     public String toString() {
-      String ofSnapshot = snapshotBytes > 0 ? (snapshotBytes >> 20) + " MiB of a snapshot read, " : "";
+      String ofSnapshot =
+          snapshotBytes > 0 ? (snapshotBytes >> 20) + " MiB of a snapshot read, " : "";
       return ofSnapshot + applied + " of " + target + " entries applied";
     }
   }

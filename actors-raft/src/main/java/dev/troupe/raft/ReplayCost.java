@@ -26,7 +26,8 @@ final class ReplayCost {
 
   /** True once for each stretch of work that is worth a snapshot. */
   boolean takeSnapshotWish() {
-    boolean worthIt = !writing && workNanos > Math.max(bearableNanos, WORK_PER_SNAPSHOT * snapshotNanos);
+    boolean worthIt =
+        !writing && workNanos > Math.max(bearableNanos, WORK_PER_SNAPSHOT * snapshotNanos);
     if (worthIt) {
       reset();
     }

@@ -1,6 +1,5 @@
 package dev.troupe.raft;
 
-import java.util.function.LongConsumer;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.FileNotFoundException;
@@ -8,6 +7,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
+import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /** Reads a member's snapshots back (§7), and tells a bad disk from a bad snapshot. Blocks. */
@@ -37,7 +37,8 @@ final class SnapshotReader {
    *
    * @throws IOException if the disk does not read; it may later
    */
-  static void read(SnapshotFiles files, SnapshotMeta snapshot, Content content, LongConsumer progress)
+  static void read(
+      SnapshotFiles files, SnapshotMeta snapshot, Content content, LongConsumer progress)
       throws IOException, Unusable {
     verify(files, snapshot);
     try (Source source = new Source(files.open(snapshot), progress)) {

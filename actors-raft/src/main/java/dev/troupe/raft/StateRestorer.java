@@ -7,14 +7,22 @@ import java.util.Optional;
 
 /** Reads a snapshot into a member's sessions and state machine, and judges a failure. */
 record StateRestorer(
-    RaftSetup setup, Parent member, StateMachine machine, SessionTable sessions, Optional<Checkpoints> onDisk) {
+    RaftSetup setup,
+    Parent member,
+    StateMachine machine,
+    SessionTable sessions,
+    Optional<Checkpoints> onDisk) {
 
   Optional<Throwable> failureOfReading(SnapshotMeta snapshot) {
     try {
       if (onDisk.isPresent()) {
         onDisk.get().restore(snapshot, sessions);
       } else {
-        SnapshotReader.read(setup.snapshots(), snapshot, this::restoreFrom, bytes -> member.tell(new CatchUp.SnapshotRead(bytes)));
+        SnapshotReader.read(
+            setup.snapshots(),
+            snapshot,
+            this::restoreFrom,
+            bytes -> member.tell(new CatchUp.SnapshotRead(bytes)));
       }
       return Optional.empty();
     } catch (Throwable e) { // thrown again by the actor

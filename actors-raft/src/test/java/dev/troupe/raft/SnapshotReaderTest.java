@@ -67,7 +67,8 @@ class SnapshotReaderTest {
   }
 
   private static void restoring(SnapshotReader.Content content) throws Exception {
-    SnapshotReader.read(files(new ByteArrayInputStream(BYTES), failingToSkip()), meta(), content, bytes -> {});
+    SnapshotReader.read(
+        files(new ByteArrayInputStream(BYTES), failingToSkip()), meta(), content, bytes -> {});
   }
 
   /** Whatever the state machine makes of it. */

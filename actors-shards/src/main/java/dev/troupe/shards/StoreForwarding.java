@@ -1,11 +1,11 @@
 package dev.troupe.shards;
 
-import dev.troupe.raft.RaftStatus;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
+import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvUsage;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.troupe.shards;
 
-import java.util.function.Predicate;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.MemberAddresses;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A voter's part of the store: a member of the first group, of the controller, and of others. */

@@ -1,11 +1,11 @@
 package dev.troupe.shards;
 
-import java.util.stream.Stream;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.version.ClusterVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What a node has of the store: members, or a way to the voters. No method blocks. */

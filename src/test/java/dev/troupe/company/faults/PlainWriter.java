@@ -18,7 +18,8 @@ final class PlainWriter extends Client {
   private static final int KEYS = 300;
 
   /** Replies after which a write has certainly not been executed: docs/systems/store.md. */
-  private static final Set<String> NOT_EXECUTED = Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN", "LOADING");
+  private static final Set<String> NOT_EXECUTED =
+      Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN", "LOADING");
 
   private static final String NONE = null;
 

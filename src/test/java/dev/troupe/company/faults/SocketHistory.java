@@ -32,7 +32,8 @@ final class SocketHistory {
    * executed: docs/systems/store.md. All others there mean a wrong command, a full store or a
    * session.
    */
-  private static final Set<String> NOT_EXECUTED = Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN", "LOADING");
+  private static final Set<String> NOT_EXECUTED =
+      Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN", "LOADING");
 
   /** Likewise, where it may have been executed, or may still be. */
   private static final Set<String> PERHAPS_EXECUTED = Set.of("UNKNOWN");

@@ -31,13 +31,15 @@ class ReplayTest {
   void aFewBytesOfHeavyCommandsAreWorthSnapshotsAlsoWithinOneBatch() {
     List<Integer> captured = snapshotsOf(Duration.ZERO);
     assertThat(captured).hasSizeGreaterThan(2);
-    assertThat(captured.get(0)).as("two seconds, and the way to the member and back").isBetween(21, 50);
+    assertThat(captured.get(0))
+        .as("two seconds, and the way to the member and back")
+        .isBetween(21, 50);
   }
 
   @Test
   void aSlowSnapshotWaitsForFourTimesItsCost() {
     List<Integer> captured = snapshotsOf(COMMAND.multipliedBy(15));
-        assertThat(captured.get(1) - captured.get(0)).isGreaterThan(60);
+    assertThat(captured.get(1) - captured.get(0)).isGreaterThan(60);
   }
 
   /** How many of 130 commands were applied at each snapshot. */
@@ -65,8 +67,7 @@ class ReplayTest {
 
       List<RaftStatus> seen = watch(world, nodes);
       for (SimNode node : nodes) {
-        List<RaftStatus> own =
-            seen.stream().filter(it -> it.member().equals(node.name())).toList();
+        List<RaftStatus> own = seen.stream().filter(it -> it.member().equals(node.name())).toList();
         assertThat(own).anyMatch(it -> it.loading().isPresent());
         assertThat(own.stream().dropWhile(RaftStatus::mayLackEntries))
             .anyMatch(it -> it.applied() < it.commit())

@@ -1,6 +1,5 @@
 package dev.troupe.raft;
 
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftApplier.Speculate;
 import dev.troupe.raft.Speculator.Speculated;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
@@ -75,7 +75,12 @@ class SpeculatorTest {
             context -> {
               var speculator =
                   new Speculator(
-                      context, setup, Parent.of(member.getRef()), new OneTimer(), sessions, new ReplayCost(Duration.ZERO));
+                      context,
+                      setup,
+                      Parent.of(member.getRef()),
+                      new OneTimer(),
+                      sessions,
+                      new ReplayCost(Duration.ZERO));
               return Behaviors.receiveMessage(
                   batch -> {
                     speculator.speculate(batch);

@@ -33,7 +33,9 @@ record Survey(
   static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
   static boolean serves(RaftStatus member) {
-    return member.leader().isPresent() && member.loading().isEmpty() && member.configuration().isMember(member.member());
+    return member.leader().isPresent()
+        && member.loading().isEmpty()
+        && member.configuration().isMember(member.member());
   }
 
   String mode() {

@@ -120,7 +120,8 @@ final class UpCommand extends BaseCommand {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "180",
-      description = "How long the nodes may take to come up, or to load more of their data (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long the nodes may take to come up, or to load more of their data (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   private volatile boolean nodesHaveEnded;

@@ -214,7 +214,7 @@ public final class StoreClient implements AutoCloseable {
   static boolean isWorthARetry(JedisDataException error) {
     String message = String.valueOf(error.getMessage());
     return message.startsWith("CLUSTERDOWN")
-        || message.startsWith("LOADING")
+        || message.startsWith("LOADING Redis is loading") // an unfinished restore may never end
         || message.startsWith("TRYAGAIN")
         || message.startsWith("BUSY")
         || message.startsWith("UNKNOWN");

@@ -1,6 +1,5 @@
 package dev.troupe.app.ops;
 
-import java.util.function.Consumer;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The nodes of a cluster on this machine: which run, starting those that are missing, stopping. */
@@ -113,7 +113,8 @@ public final class LocalCluster {
   }
 
   /** Also tells every few seconds how far a node has come that is loading its data. */
-  public ClusterView awaitReady(Map<Place, Process> started, Duration limit, Consumer<String> progress) {
+  public ClusterView awaitReady(
+      Map<Place, Process> started, Duration limit, Consumer<String> progress) {
     StartLimit time = new StartLimit(limit, progress, System::nanoTime);
     started.keySet().forEach(place -> awaitOne(place, started, time));
     while (true) {

@@ -1,18 +1,18 @@
 package dev.troupe.app.ops;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.troupe.app.node.ServiceStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.node.ServiceStatus;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ClusterViewTest {

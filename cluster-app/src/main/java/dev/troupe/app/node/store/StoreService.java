@@ -123,8 +123,12 @@ public final class StoreService implements NodeService {
       store.look(groups);
       Optional<RaftStatus> member = groups.stream().filter(StoreService::isStore).findFirst();
       ServiceStatus status =
-          store.loading().map(ServiceStatus::loading)
-              .or(() -> member.flatMap(host::problem).or(store::problem).map(ServiceStatus::unready))
+          store
+              .loading()
+              .map(ServiceStatus::loading)
+              .or(
+                  () ->
+                      member.flatMap(host::problem).or(store::problem).map(ServiceStatus::unready))
               .orElseGet(ServiceStatus::ready);
       status
           .details()

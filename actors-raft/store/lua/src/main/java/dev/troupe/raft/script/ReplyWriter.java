@@ -1,9 +1,9 @@
 package dev.troupe.raft.script;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -80,7 +80,8 @@ final class ReplyWriter {
 
   /** Redis gives this error for a cycle, but takes much deeper tables. */
   private void tooDeep() {
-    if (budget.raisesRefusals && !repeats) throw new Budget.Exceeded(Budget.DEPTH + " levels of nesting");
+    if (budget.raisesRefusals && !repeats)
+      throw new Budget.Exceeded(Budget.DEPTH + " levels of nesting");
     line('-', "ERR reached lua stack limit");
   }
 

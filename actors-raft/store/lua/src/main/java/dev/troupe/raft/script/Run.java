@@ -200,7 +200,8 @@ final class Run {
   }
 
   ScriptError typeError(String action, Object value) {
-    if (value == null && missed != null) throw lackOfMissed("attempt to " + action + " a nil value");
+    if (value == null && missed != null)
+      throw lackOfMissed("attempt to " + action + " a nil value");
     String variable = frame(0) == null ? null : frame(0).describe(value);
     String type = "a " + Values.type(value) + " value";
     return ScriptError.of(

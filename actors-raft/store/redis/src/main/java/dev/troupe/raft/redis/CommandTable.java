@@ -180,7 +180,9 @@ final class CommandTable {
     BackupCommands.admit(connection, spec);
     LoadingGate gate = connection.front().gate;
     // The pipeline refuses the other commands that need the store. Probes of health send PING.
-    if (gate.isLoading() && (spec.hasFlag("blocking") || spec.name().equals("ping")) && !connection.client().atSentinelPort) {
+    if (gate.isLoading()
+        && (spec.hasFlag("blocking") || spec.name().equals("ping"))
+        && !connection.client().atSentinelPort) {
       throw new CommandException(gate.error());
     }
     Subscriptions.admit(connection.client(), spec);

@@ -1,7 +1,5 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.version.ClusterVersion;
-import java.util.function.IntSupplier;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;
@@ -19,6 +17,7 @@ import dev.troupe.raft.redis.feed.Loop;
 import dev.troupe.raft.redis.feed.SubscriberReports;
 import dev.troupe.raft.redis.feed.Topics;
 import dev.troupe.raft.redis.sentinel.Sentinel;
+import dev.troupe.raft.version.ClusterVersion;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import java.security.SecureRandom;
@@ -33,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What all connections of one server share. */

@@ -1,13 +1,13 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.kv.Resp;
-import java.util.Objects;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.kv.Resp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -83,7 +83,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     int largest = front.limits.maxValueBytes();
     waker = front.waker(ctx.executor());
     GroupClient group = front.client(ctx.executor());
-    pipeline = new Pipeline(group, front.settings, front.budget, front.gate, largest, this::note, waker);
+    pipeline =
+        new Pipeline(group, front.settings, front.budget, front.gate, largest, this::note, waker);
     writer = new ReplyWriter(ctx);
     watch = new OutputWatch(ctx, front.budget, front.settings.stallTimeout(), this::closeStalled);
     lines = new LineWatch(ctx, front.settings.inlineTimeout(), this::refuseUnfinished);

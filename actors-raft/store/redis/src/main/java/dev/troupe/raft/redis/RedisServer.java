@@ -1,6 +1,5 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.version.ClusterVersion;
 import com.typesafe.config.Config;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.ClientPort;
@@ -19,6 +18,7 @@ import dev.troupe.raft.redis.RedisConnection.Port;
 import dev.troupe.raft.redis.feed.Census;
 import dev.troupe.raft.redis.sentinel.Peers;
 import dev.troupe.raft.redis.sentinel.Sentinel;
+import dev.troupe.raft.version.ClusterVersion;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -144,7 +144,8 @@ public final class RedisServer {
   /**
    * The same, for callers that name a revision.
    *
-   * @param revision is not asked, as the cluster version tells which {@link KvCommand#REVISION} all members have
+   * @param revision is not asked, as the cluster version tells which {@link KvCommand#REVISION} all
+   *     members have
    */
   public static CompletionStage<Bound> bind(
       ActorSystem<?> system,

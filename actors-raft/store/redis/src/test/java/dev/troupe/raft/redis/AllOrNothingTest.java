@@ -1,6 +1,5 @@
 package dev.troupe.raft.redis;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.script.ScriptEngine;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A limit or a missing feature undoes a whole transaction or script; Redis' own errors do not. */
 class AllOrNothingTest {
@@ -140,7 +140,8 @@ class AllOrNothingTest {
   void aScriptMayUseAnyCodeAndTestForAMissingName() {
     client.ask("SELECT 15");
     assertThat(
-            eval("if not cjson.new then redis.call('incr', 'n') end return {err = 'UNSUPPORTED type'}"))
+            eval(
+                "if not cjson.new then redis.call('incr', 'n') end return {err = 'UNSUPPORTED type'}"))
         .isEqualTo("-UNSUPPORTED type");
     assertThat(client.ask("GET n")).isEqualTo("1");
   }
@@ -172,7 +173,8 @@ class AllOrNothingTest {
                     "redis.call('info')",
                     "error({err = 'ERR Script exceeded the limit of my patience'})",
                     "local t = {} for i = 1, 300 do t = {t} end cjson.encode(t)")
-                .map(rest -> eval("redis.call('incr', 'n') " + rest + " return 0").split(" ", 2)[0]))
+                .map(
+                    rest -> eval("redis.call('incr', 'n') " + rest + " return 0").split(" ", 2)[0]))
         .containsExactly("-ERR", ":0", "-UNSUPPORTED", "-UNSUPPORTED", "-TOOLARGE", "-TOOLARGE");
     assertThat(client.ask("GET n")).isEqualTo("2");
   }

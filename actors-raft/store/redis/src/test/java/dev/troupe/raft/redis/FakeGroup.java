@@ -1,11 +1,11 @@
 package dev.troupe.raft.redis;
 
-import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.kv.Databases;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvReader;

@@ -48,7 +48,8 @@ class PipelineTest {
             submitted.addAll(calls);
           }
         };
-    return new Pipeline(group, settings, budget, LoadingGate.open(), 1 << 20, wakes::incrementAndGet, () -> {});
+    return new Pipeline(
+        group, settings, budget, LoadingGate.open(), 1 << 20, wakes::incrementAndGet, () -> {});
   }
 
   @AfterEach

@@ -38,15 +38,18 @@ final class Redis implements AutoCloseable {
             new RaftStatus.Elections(0, 0),
             Optional.empty());
     RedisSettings settings = RedisSettings.of(config);
-    front = new Front(group, settings, KvSettings.of(config), group.usage, () -> Optional.of(status), () -> false);
+    front =
+        new Front(
+            group,
+            settings,
+            KvSettings.of(config),
+            group.usage,
+            () -> Optional.of(status),
+            () -> false);
     try {
       server =
           RedisServer.bind(
-                  front,
-                  config,
-                  users,
-                  () -> RedisServer.ownLoops(settings),
-                  connection -> {})
+                  front, config, users, () -> RedisServer.ownLoops(settings), connection -> {})
               .toCompletableFuture()
               .get(10, TimeUnit.SECONDS);
     } catch (Exception e) {

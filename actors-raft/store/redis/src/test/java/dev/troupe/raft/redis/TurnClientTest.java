@@ -130,12 +130,14 @@ class TurnClientTest {
           }
         };
     TurnClient here = new TurnClient(group, loop::add, removed::get);
-    Pipeline pipeline = new Pipeline(here, SETTINGS, budget, LoadingGate.open(), 1 << 20, () -> {}, () -> {});
+    Pipeline pipeline =
+        new Pipeline(here, SETTINGS, budget, LoadingGate.open(), 1 << 20, () -> {}, () -> {});
     set(pipeline);
     endTurn();
     assertThat(submissions).hasSize(1);
     removed.set(true);
-    Pipeline later = new Pipeline(here, SETTINGS, budget, LoadingGate.open(), 1 << 20, () -> {}, () -> {});
+    Pipeline later =
+        new Pipeline(here, SETTINGS, budget, LoadingGate.open(), 1 << 20, () -> {}, () -> {});
     set(later);
     endTurn();
     assertThat(submissions).hasSize(1);

@@ -1,7 +1,5 @@
 package dev.troupe.raft.kv.scripting;
 
-import dev.troupe.raft.kv.migration.RefusalTexts;
-import dev.troupe.raft.script.Refusal;
 import static dev.troupe.raft.kv.KvCommand.FIRST_SCRIPT_KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,9 +15,11 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Resp2;
 import dev.troupe.raft.kv.keyspace.Store;
 import dev.troupe.raft.kv.keyspace.UndoLog;
+import dev.troupe.raft.kv.migration.RefusalTexts;
 import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.raft.kv.syntax.Refusals;
 import dev.troupe.raft.kv.syntax.ScriptSyntax;
+import dev.troupe.raft.script.Refusal;
 import dev.troupe.raft.script.ScriptEngine;
 import java.util.List;
 import java.util.function.Consumer;
@@ -159,11 +159,14 @@ public final class Scripts {
       return share.attempt.accept(refusal.reply());
     }
     return calls.hasFailedForLack(reply)
-        ? share.attempt.accept(Resp.error("UNSUPPORTED " + Refusals.text(reply).replaceFirst("^ERR ", "")))
+        ? share.attempt.accept(
+            Resp.error("UNSUPPORTED " + Refusals.text(reply).replaceFirst("^ERR ", "")))
         : reply;
   }
 
-  /** A refused command has ended the run already, so any other code than ERR is the script's own. */
+  /**
+   * A refused command has ended the run already, so any other code than ERR is the script's own.
+   */
   private byte[] judgedByText(byte[] reply) {
     String code = RefusalTexts.code(reply);
     if (Refusals.lacksCode(reply) || code != null) {
