@@ -91,12 +91,13 @@ final class Bodies {
             .then(Flux.range(0, 4).flatMap(n -> it.mono()).delayElements(Duration.ZERO).last())
             .doOnNext(old -> it.credit())
             .toFuture());
-    play("join", true, it -> completedFuture(allOf(it.debit()).join()).thenRun(it::credit));
+    play("join", true, it -> completedFuture(it.debit().join()).thenRun(it::credit));
     play("join in an async step", true, it ->
-        it.read().thenRunAsync(() -> allOf(it.debit()).join()).thenRun(it::credit));
+        it.read().thenRunAsync(() -> it.debit().join()).thenRun(it::credit));
     play("join on its own thread", true, it ->
         CompletableFuture.runAsync(() -> it.debit().join()).thenRun(it::credit));
     manyCalls();
+    lateCredit();
     App.stop(system);
   }
 
@@ -109,6 +110,18 @@ final class Bodies {
         node.transactions().read(reads -> reads.scan(node.table("north"), "m", "n")));
     String count = App.outcome(rows.thenApply(Map::size));
     App.judge(count.equals("5000"), "an allOf of 5000 debits: " + count);
+  }
+
+  private static void lateCredit() {
+    CompletableFuture<Void> approval = new CompletableFuture<>();
+    App.await(node.transactions().run(tx -> {
+      Transfer transfer = new Transfer(tx, "late", false);
+      approval.thenRun(transfer::credit);
+      return transfer.debit();
+    }));
+    approval.complete(null);
+    var shown = App.await(node.transactions().heuristicOutcomes(node.coordinator()));
+    App.judge(shown.size() == 1, "a credit after the commit: " + shown);
   }
 
   private static void slip(String name, Consumer<Transfer> credit) {

@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Begin;
 import dev.troupe.tx.TxMessage.Branch;
 import dev.troupe.tx.TxMessage.Caller;
@@ -12,6 +13,7 @@ import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Done;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Granted;
+import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Lock;
 import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.Request;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,8 +71,11 @@ final class Attempt implements Transaction {
   private int unanswered = 1;
   private long bytes;
   private boolean closed;
-  private boolean committing;
   private boolean cancelled;
+  private boolean hasLostCall;
+
+  /** Null until the commit has begun. */
+  private CompletableFuture<?> decision;
 
   /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
   private TxException refusal;
@@ -167,8 +173,20 @@ final class Attempt implements Transaction {
     return stages.play(() -> body.apply(this), answered);
   }
 
-  boolean hasBodyEnded() {
-    return stages.hasEnded();
+  /** Continues the message of an attempt that is over its time. */
+  String whyLate() {
+    if (stages.holdsAnswers()) {
+      return ", as a function of its body has not returned; a body that blocks needs runBlocking";
+    }
+    return stages.hasEnded() ? ", waiting for a stage that its body did not return" : "";
+  }
+
+  /** Throws the failure, which holds even if the body catches it. */
+  synchronized void abortIfOpen(RuntimeException failure) {
+    if (!closed) {
+      answered.completeExceptionally(failure);
+      throw failure;
+    }
   }
 
   synchronized CompletionStage<Void> join(Site resource) {
@@ -218,16 +236,29 @@ final class Attempt implements Transaction {
     return parts.computeIfAbsent(site, any -> new Part());
   }
 
-  /** It is logged too, because the caller is most likely a stage that nobody looks at. */
+  /** The caller is most likely a stage that nobody looks at, so throwing is not enough. */
   private IllegalStateException lateCall(Site site) {
     IllegalStateException late =
         new IllegalStateException(
             "the transaction %s has ended before this call to %s: return a stage that waits for it"
                 .formatted(id, site.id()));
-    if (committing && !cancelled && !answered.completeExceptionally(late)) {
-      LOG.error("a call comes too late to be committed", late);
+    if (decision != null && !answered.completeExceptionally(late) && !hasLostCall) {
+      hasLostCall = true;
+      var unused = decision.whenComplete((done, failure) -> reportLost(site, late, failure));
     }
     return late;
+  }
+
+  private void reportLost(Site site, IllegalStateException late, Throwable ofCommit) {
+    if (ofCommit == null
+        || (TxException.unwrap(ofCommit) instanceof TxException typed
+            && typed.reason() == Reason.UNKNOWN_OUTCOME)) {
+      String what = "a call of its body came too late for the commit, and is lost";
+      HeuristicOutcome outcome =
+          new HeuristicOutcome(id, site.id(), true, calls.setup().clock().wallMillis(), what);
+      LOG.error("heuristic outcome: {}", outcome, late);
+      calls.client().tell(new TxClient.Lost(outcome));
+    }
   }
 
   private CompletionStage<Granted> ask(Site site, Function<Caller, Request> request) {
@@ -267,10 +298,13 @@ final class Attempt implements Transaction {
     part.ticket = ticket;
   }
 
-  /** All locks come before the timestamp, and before any participant may free its own. */
-  synchronized CompletionStage<?> commit() {
+  /**
+   * All locks come before the timestamp, and before any participant may free its own.
+   *
+   * @return the resources that have not confirmed the commit in time
+   */
+  synchronized CompletionStage<List<String>> commit() {
     closed = true;
-    committing = true;
     parts.forEach(
         (site, part) -> {
           List<String> keys =
@@ -280,7 +314,25 @@ final class Attempt implements Transaction {
           }
         });
     onAnswer(null);
-    return answered.thenCompose(all -> decide());
+    decision = answered.thenCompose(all -> decide());
+    return decision.thenCompose(done -> awaitResources());
+  }
+
+  /** Readers of tables and entities wait for the locks, but those of a database may take none. */
+  private synchronized CompletionStage<List<String>> awaitResources() {
+    long limit = calls.setup().after(calls.setup().settings().commitTimeout());
+    CompletionStage<List<String>> pending = CompletableFuture.completedFuture(List.of());
+    for (Site site : parts.keySet()) {
+      if (parts.get(site).resource) {
+        pending =
+            pending.thenCombine(
+                calls
+                    .ask(site, limit, Answer.class, caller -> new ListUnfinished(caller, id))
+                    .handle((done, failure) -> Stream.ofNullable(failure).map(any -> site.id())),
+                (before, more) -> Stream.concat(before.stream(), more).toList());
+      }
+    }
+    return pending;
   }
 
   private synchronized CompletionStage<Done> decide() {
@@ -357,8 +409,8 @@ final class Attempt implements Transaction {
 
   synchronized void cancel() {
     cancelled = true;
-    stages.abandon();
     parts.keySet().forEach(this::cancelAt);
+    stages.abandon();
   }
 
   private void cancelAt(Site site) {

@@ -3,7 +3,10 @@ package dev.troupe.tx;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -207,11 +210,28 @@ final class BodyStage<T> extends CompletableFuture<T> {
 
   @Override
   public T join() {
+    beforeWaiting();
+    return super.join();
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    beforeWaiting();
+    return super.get();
+  }
+
+  @Override
+  public T get(long time, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    beforeWaiting();
+    return super.get(time, unit);
+  }
+
+  private void beforeWaiting() {
     handedOut = true; // the caller gets its failure
     if (!isDone()) {
       body.deliveries().onBlocking();
     }
-    return super.join();
   }
 
   private static <U> CompletableFuture<U> link(

@@ -39,7 +39,7 @@ final class BodyStages {
     this.later = later;
     this.deliveries =
         new Deliveries(
-            later, () -> result instanceof BodyStage<?> own ? own.awaitedCall() : Optional.empty());
+            () -> result instanceof BodyStage<?> own ? own.awaitedCall() : Optional.empty());
   }
 
   /**
@@ -70,8 +70,14 @@ final class BodyStages {
     return bodyHasEnded;
   }
 
+  boolean holdsAnswers() {
+    return deliveries.holdsAnswers();
+  }
+
+  /** Frees a thread that waits for an answer behind a foreign future. */
   void abandon() {
     abandoned = true;
+    later.execute(deliveries::onBlocking);
   }
 
   /** The stage that the body gets for a call. */

@@ -61,6 +61,7 @@ public final class Coordinator {
   private final TxMeters meters;
   private final Transitions<CoordinatorTransaction> transitions;
   private final WaitForGraph waits = new WaitForGraph();
+  private final NameLeases names;
 
   /**
    * These are kept apart, because a late Begin gets a ticket even if its transaction is further on.
@@ -80,6 +81,7 @@ public final class Coordinator {
     this.meters = meters;
     this.transitions = transitions;
     this.unknown = new Unknown(this);
+    this.names = new NameLeases(setup, log.state().lives() > 1);
     log.state().committed().forEach((id, decision) -> open.put(id, new Committed(this, decision)));
     log.state().asked().forEach((id, undecided) -> open.put(id, new Aborted(this, undecided)));
     LOG.info(
@@ -192,6 +194,7 @@ public final class Coordinator {
     tick(open, Preparing.class);
     tick(open, Committed.class);
     waits.age();
+    names.expire();
     meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
   }
 
@@ -206,7 +209,13 @@ public final class Coordinator {
   }
 
   private void onGetTimestamp(GetTimestamp ask) {
-    log.reply(ask.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
+    if (ask.claim() == null) {
+      log.reply(ask.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
+    } else {
+      names
+          .answer(ask.claim(), log.state().identity())
+          .ifPresent(answer -> log.reply(ask.caller(), answer));
+    }
   }
 
   private void onWaits(Waits part) {

@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of an {@link XaDatabase}. A call may wait for another transaction's commit, so each
- * open transaction can have its own.
+ * The threads of an {@link XaDatabase}, or of blocking bodies. A call may wait for another
+ * transaction's commit, so each open transaction can have its own.
  */
 final class DatabaseThreads {
   private static final int IDLE_SECONDS = 60;

@@ -16,9 +16,6 @@ import java.util.function.Supplier;
  * dependent also waits while the body's result waits for another call.
  */
 final class Deliveries {
-  /** An asynchronous function may be slow, or wait for a thread, and holds answers only so long. */
-  private static final int MOST_MOMENTS = 5;
-
   /** A call of the body, with the stages that wait for its answer. */
   static final class Call {
     private final List<BodyStage<?>> stages = new ArrayList<>();
@@ -52,25 +49,21 @@ final class Deliveries {
     }
   }
 
-  private final Executor later;
   private final Supplier<Optional<Call>> awaitedByResult;
   private final Queue<Call> answered = new ArrayDeque<>();
   private final Queue<Call> heldBack = new ArrayDeque<>();
-  private Thread running; // null while no function of the body runs here
+  private boolean running; // whether a function of the body runs here
   private int asyncFunctions; // that were handed to their executors, and have not ended
-  private int momentsWaited;
-  private boolean watching;
   private boolean bodyBlocks;
 
-  Deliveries(Executor later, Supplier<Optional<Call>> awaitedByResult) {
-    this.later = later;
+  Deliveries(Supplier<Optional<Call>> awaitedByResult) {
     this.awaitedByResult = awaitedByResult;
   }
 
   /** Runs the body's first function, and then delivers the answers that have come meanwhile. */
   <T> T start(Supplier<T> body) {
     synchronized (this) {
-      running = Thread.currentThread();
+      running = true;
     }
     T result = body.get();
     deliverAll();
@@ -105,7 +98,6 @@ final class Deliveries {
 
   private synchronized void countAsync(int more) {
     asyncFunctions += more;
-    momentsWaited = 0;
   }
 
   private void endAsync() {
@@ -123,11 +115,10 @@ final class Deliveries {
 
   private void resume() {
     synchronized (this) {
-      if (running != null && !bodyBlocks) {
-        watchForBlocking();
+      if (running && !bodyBlocks) {
         return;
       }
-      running = Thread.currentThread();
+      running = true;
     }
     deliverAll();
   }
@@ -140,19 +131,14 @@ final class Deliveries {
 
   private synchronized Optional<Call> next() {
     if (asyncFunctions > 0 && !bodyBlocks) {
-      running = null;
-      watchForBlocking();
+      running = false;
       return Optional.empty();
     }
     while (!answered.isEmpty() && answered.peek().noteForeignDependents()) {
       heldBack.add(answered.remove());
     }
     Optional<Call> next = Optional.ofNullable(answered.poll()).or(this::release);
-    if (next.isEmpty()) {
-      running = null;
-    } else {
-      watchForBlocking();
-    }
+    running = next.isPresent();
     return next;
   }
 
@@ -164,32 +150,8 @@ final class Deliveries {
         : awaited.filter(heldBack::remove);
   }
 
-  private boolean hasAnswers() {
-    return !answered.isEmpty() || !heldBack.isEmpty();
-  }
-
-  /** A body must not block, but one that waits for its own call would wait here for ever. */
-  private void watchForBlocking() {
-    if (!watching && hasAnswers()) {
-      watching = true;
-      later.execute(
-          () -> {
-            if (findsBodyBlocked()) {
-              deliverAll();
-            }
-          });
-    }
-  }
-
-  private synchronized boolean findsBodyBlocked() {
-    watching = false;
-    if (running != null && hasAnswers()) {
-      bodyBlocks |= running.getState() != Thread.State.RUNNABLE;
-      watchForBlocking();
-    } else if (asyncFunctions > 0 && hasAnswers()) {
-      bodyBlocks |= ++momentsWaited >= MOST_MOMENTS;
-      watchForBlocking();
-    }
-    return bodyBlocks;
+  /** Whether an answer waits for a function of the body to return. */
+  synchronized boolean holdsAnswers() {
+    return (running || asyncFunctions > 0) && !(answered.isEmpty() && heldBack.isEmpty());
   }
 }

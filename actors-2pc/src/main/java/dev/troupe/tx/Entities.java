@@ -47,6 +47,16 @@ public final class Entities<S, C> {
     return step(transaction, entityId, Payload.of(serialization, Objects.requireNonNull(change)));
   }
 
+  /** Reads in a blocking body. */
+  public S read(BlockingTransaction transaction, String entityId) {
+    return transaction.await(tx -> read(tx, entityId));
+  }
+
+  /** Changes the entity in a blocking body, and returns its next state. A refusal is thrown. */
+  public S change(BlockingTransaction transaction, String entityId, C change) {
+    return transaction.await(tx -> change(tx, entityId, change));
+  }
+
   private CompletionStage<S> step(Transaction transaction, String entityId, Payload change) {
     if (!(transaction instanceof Attempt attempt)) {
       throw new IllegalArgumentException("not the Transaction that `run` has given to the body");

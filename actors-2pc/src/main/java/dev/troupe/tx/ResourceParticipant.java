@@ -78,6 +78,12 @@ public final class ResourceParticipant {
   /** Those for which a repeated Commit needs only its Ack. */
   private final Ended settled = new Ended();
 
+  /** Those that have had a heuristic outcome. */
+  private final Ended astray = new Ended();
+
+  /** The clients that wait until their open transaction has committed here. */
+  private final Map<TxId, ListUnfinished> awaiting = new TreeMap<>();
+
   /** A scan may list what has ended while it ran. */
   private final Set<TxId> endedDuringScan = new HashSet<>();
 
@@ -236,7 +242,7 @@ public final class ResourceParticipant {
   }
 
   private void askForIdentity() {
-    tell(new GetTimestamp(new Caller(address, 0), true));
+    tell(new GetTimestamp(new Caller(address, 0), true, null));
   }
 
   private void onIdentity(Answer answer) {
@@ -268,6 +274,22 @@ public final class ResourceParticipant {
       open.put(state.id, state);
     } else {
       open.remove(next.id);
+    }
+    if (next instanceof Heuristic) {
+      astray.add(next.id, new Refused(Reason.REFUSED, "its branch has a heuristic outcome"));
+    }
+    Optional.ofNullable(awaiting.remove(next.id)).ifPresent(this::onAwait);
+  }
+
+  /** Without the identity, a branch that an earlier life has prepared is not yet among the open. */
+  private void onAwait(ListUnfinished ask) {
+    TxId id = ask.awaited();
+    if (astray.has(id)) {
+      reply(ask, astray.why(id, self));
+    } else if (open.containsKey(id)) {
+      awaiting.put(id, ask);
+    } else if (!lacksIdentity()) {
+      reply(ask, new Done());
     }
   }
 
@@ -333,6 +355,10 @@ public final class ResourceParticipant {
   // ---- operators
 
   private void onListUnfinished(ListUnfinished ask) {
+    if (ask.awaited() != null) {
+      onAwait(ask);
+      return;
+    }
     List<Unfinished> unfinished = new ArrayList<>(ownership.unfinished());
     all(Prepared.class).forEach(state -> unfinished.add(state.describe()));
     reply(ask, new Listed(unfinished, heuristics()));

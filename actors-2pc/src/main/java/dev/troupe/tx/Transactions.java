@@ -24,9 +24,12 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs strictly serializable transactions over participants and resources. Any thread may call. */
 public final class Transactions {
+  private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
   private static final long FIRST_BACKOFF_NANOS = 4_000_000;
 
   private static final Duration MOMENT = Duration.ofMillis(10);
@@ -34,25 +37,31 @@ public final class Transactions {
   private final ActorSystem<?> system;
   private final TxSetup setup;
   private final SiteCalls calls;
+  private final BodyThreads threads;
   private final Semaphore room;
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
   private volatile boolean stopping;
 
-  private Transactions(ActorSystem<?> system, TxSetup setup) {
-    String name = "tx.client." + Long.toHexString(setup.random().nextLong());
+  private Transactions(ActorSystem<?> system, TxSetup setup, BodyThreads threads) {
+    String name = "client-" + Long.toHexString(setup.random().nextLong());
     this.system = system;
     this.setup = setup;
+    this.threads = threads;
     this.calls =
         new SiteCalls(
             setup,
-            system.systemActorOf(TxClient.create(setup, name), name, Props.empty()),
+            system.systemActorOf(TxClient.create(setup, name), Site.actor(name), Props.empty()),
             system.executionContext());
     this.room = new Semaphore(setup.settings().maxTransactions());
   }
 
   /** One serves a whole process, for as long as its ActorSystem lives. */
   public static Transactions connect(ActorSystem<?> system, TxSetup setup) {
-    Transactions client = new Transactions(system, setup);
+    return connect(system, setup, BodyThreads.of(system, setup.settings().maxTransactions()));
+  }
+
+  static Transactions connect(ActorSystem<?> system, TxSetup setup, BodyThreads threads) {
+    Transactions client = new Transactions(system, setup, threads);
     system.classicSystem().registerOnTermination(client::failAll);
     return client;
   }
@@ -73,30 +82,60 @@ public final class Transactions {
   }
 
   /**
-   * Runs the body once for each attempt, and commits when its stage, its calls and all stages
-   * derived from those have completed. A failure among them that nobody handles aborts it, and so
-   * does an {@code allOf} or a subscriber that still waits for a call when the body ends. After a
-   * conflict it backs off and tries again, within {@code troupe.tx.time-limit}. The body must not
-   * block.
+   * Runs a body of plain blocking code once for each attempt, and commits when it returns. After a
+   * conflict it backs off and tries again, within {@code troupe.tx.time-limit}. The body has a
+   * thread of its own, a virtual one from Java 21 on, so this method does not block.
    *
-   * @return the body's result; or what the body has thrown, or a {@link TxException}
+   * @return the body's result, when the databases and resources have committed or {@code
+   *     troupe.tx.commit-timeout} is over; or what the body has thrown, or a {@link TxException}
+   */
+  public <T> CompletionStage<T> runBlocking(BlockingTransaction.Body<T> body) {
+    return retried(blocking(body), TxResult::value);
+  }
+
+  /**
+   * Is {@link #runBlocking} for a body that must not block. It commits when the body's stage, its
+   * calls and all stages derived from those have completed. A failure among them that nobody
+   * handles aborts it, and so does an {@code allOf} or a subscriber that still waits for a call
+   * when the body ends.
    */
   public <T> CompletionStage<T> run(Function<Transaction, CompletionStage<T>> body) {
-    return retried(
-        (id, deadline) -> {
-          Attempt attempt = new Attempt(calls, id, deadline, this::afterAMoment);
-          Supplier<String> late =
-              () ->
-                  attempt.hasBodyEnded()
-                      ? ", waiting for a stage that its body did not return"
-                      : "";
-          return within(deadline, () -> attempt.play(body), late)
-              .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
-              .thenCompose(result -> attempt.commit().thenApply(done -> result))
-              .whenComplete(
-                  (result, failure) ->
-                      Optional.ofNullable(failure).ifPresent(any -> attempt.cancel()));
-        });
+    return retried(attempts(attempt -> attempt.play(body)), TxResult::value);
+  }
+
+  /** Is {@link #runBlocking}, and also tells which databases and resources have yet to commit. */
+  public <T> CompletionStage<TxResult<T>> commitBlocking(BlockingTransaction.Body<T> body) {
+    return retried(blocking(body), Function.identity());
+  }
+
+  /** Is {@link #run}, and also tells which databases and resources have yet to commit. */
+  public <T> CompletionStage<TxResult<T>> commit(Function<Transaction, CompletionStage<T>> body) {
+    return retried(attempts(attempt -> attempt.play(body)), Function.identity());
+  }
+
+  private <T> BiFunction<TxId, Long, CompletionStage<TxResult<T>>> blocking(
+      BlockingTransaction.Body<T> body) {
+    Duration limit = setup.settings().timeLimit().plus(margin());
+    return attempts(attempt -> BlockingTransaction.play(body, attempt, threads, limit));
+  }
+
+  private <T> BiFunction<TxId, Long, CompletionStage<TxResult<T>>> attempts(
+      Function<Attempt, CompletionStage<T>> body) {
+    return (id, deadline) -> {
+      Attempt attempt = new Attempt(calls, id, deadline, this::afterAMoment);
+      return within(deadline, () -> body.apply(attempt), attempt::whyLate)
+          .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
+          .thenCompose(value -> attempt.commit().thenApply(left -> committed(id, value, left)))
+          .whenComplete(
+              (result, failure) -> Optional.ofNullable(failure).ifPresent(any -> attempt.cancel()));
+    };
+  }
+
+  private static <T> TxResult<T> committed(TxId id, T value, List<String> pending) {
+    if (!pending.isEmpty()) {
+      LOG.warn("{} is committed, but {} have not confirmed that", id, pending);
+    }
+    return new TxResult<>(value, pending);
   }
 
   /**
@@ -112,7 +151,8 @@ public final class Transactions {
                         within(
                             deadline,
                             () -> body.apply(snapshot(now.number(), deadline)),
-                            () -> "")));
+                            () -> "")),
+        Function.identity());
   }
 
   /** What a site cannot end by itself; transactions that are just being decided, too. */
@@ -157,13 +197,16 @@ public final class Transactions {
   }
 
   /** A request that is late tells which site is, so the body's own limit comes after that. */
+  private Duration margin() {
+    return TxClient.longestPause(setup).multipliedBy(2);
+  }
+
   private <T> CompletionStage<T> within(
       long deadline, Supplier<CompletionStage<T>> body, Supplier<String> why) {
     CompletableFuture<T> result =
         CompletableFuture.completedFuture(body).thenComposeAsync(Supplier::get, calls.executor());
     Duration left =
-        Duration.ofNanos(Math.max(0, deadline - setup.clock().monotonicNanos()))
-            .plus(TxClient.longestPause(setup).multipliedBy(2));
+        Duration.ofNanos(Math.max(0, deadline - setup.clock().monotonicNanos())).plus(margin());
     Cancellable limit =
         system
             .scheduler()
@@ -179,7 +222,9 @@ public final class Transactions {
     return result.whenComplete((value, failure) -> limit.cancel());
   }
 
-  private <T> CompletionStage<T> retried(BiFunction<TxId, Long, CompletionStage<T>> attempts) {
+  /** {@code result} applies inside, so that a failure reaches the caller without a wrapper. */
+  private <A, T> CompletionStage<T> retried(
+      BiFunction<TxId, Long, CompletionStage<A>> attempts, Function<A, T> result) {
     if (stopping) {
       return CompletableFuture.failedFuture(
           new TxException(Reason.UNAVAILABLE, "this node is stopping"));
@@ -192,7 +237,7 @@ public final class Transactions {
     CompletableFuture<T> outcome = new CompletableFuture<>();
     open.put(first.random(), outcome);
     long deadline = calls.wholeTime();
-    attempt(first, deadline, id -> attempts.apply(id, deadline), outcome);
+    attempt(first, deadline, id -> attempts.apply(id, deadline).thenApply(result), outcome);
     return outcome;
   }
 

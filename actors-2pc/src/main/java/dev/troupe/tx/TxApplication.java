@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.XADataSource;
@@ -16,6 +17,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
@@ -55,8 +57,8 @@ public final class TxApplication {
    * Does not wait for the cluster.
    *
    * @param self such as {@code LaneSettings.client("shop-1")}. The name has 1 to 23 letters, digits
-   *     and '-'. The process keeps it over its restarts, and no other process of this cluster may
-   *     have it.
+   *     and '-'. The process keeps it over its restarts. If another process of this cluster runs
+   *     under it, all transactions of this one are refused.
    * @param voters HOST:PORT of the data port of each voter, since the coordinator moves among them
    * @throws IllegalArgumentException if the name or an address is wrong
    * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
@@ -78,13 +80,23 @@ public final class TxApplication {
         new Site(
             TxNode.COORDINATOR.name(),
             voters.stream().map(TxApplication::address).distinct().toList());
-    DataLane lane =
-        DataLane.open(
-            system, new LaneSettings(AT_THE_NETWORK + self.name(), self.listen(), self.tls()));
+    String named = AT_THE_NETWORK + self.name();
+    DataLane lane = open(system, new LaneSettings(named, self.listen(), self.tls()));
+    SecureRandom random = new SecureRandom();
+    String life = Long.toHexString(random.nextLong());
+    DataLane claims =
+        open(system, new LaneSettings(named + "/" + life, Optional.empty(), self.tls()));
+    NameLease lease =
+        new NameLease(
+            new TxSetup(settings, claims, NodeClock.system(), random, coordinator), self.name());
+    system.systemActorOf(lease.behavior(), "tx.lease." + life, Props.empty());
+    return new TxApplication(system, self.name(), lane.address(""), lease.guarding(lane));
+  }
+
+  private static DataLane open(ActorSystem<?> system, LaneSettings settings) {
+    DataLane lane = DataLane.open(system, settings);
     system.classicSystem().registerOnTermination(lane::close);
-    TxSetup setup =
-        new TxSetup(settings, lane, NodeClock.system(), new SecureRandom(), coordinator);
-    return new TxApplication(system, self.name(), lane.address(""), setup);
+    return lane;
   }
 
   private static Address address(String text) {

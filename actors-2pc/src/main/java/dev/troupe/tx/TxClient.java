@@ -7,20 +7,26 @@ import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Change;
 import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Dismiss;
+import dev.troupe.tx.TxMessage.Forget;
 import dev.troupe.tx.TxMessage.Lock;
 import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.ReadAt;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Reply;
+import dev.troupe.tx.TxMessage.Report;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -36,10 +42,14 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
       Site site, Function<Caller, Request> request, long deadline, CompletableFuture<Answer> answer)
       implements Command {}
 
-  private record Heard(Reply reply) implements Command {}
+  /** To be brought to the coordinator. */
+  record Lost(HeuristicOutcome outcome) implements Command {}
+
+  private record Heard(TxMessage message) implements Command {}
 
   private enum Timer implements Command {
-    DUE
+    DUE,
+    REPORT
   }
 
   /** A request that was sent so often, and when to send it again. */
@@ -48,10 +58,15 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
   private static final int MOST_INTERVALS = 5;
 
+  /** Further ones are only in the log. */
+  private static final int MAX_REPORTS = 1024;
+
   private final TimerScheduler<Command> timers;
   private final TxSetup setup;
   private final Address self;
   private final Map<Long, Open> open = new LinkedHashMap<>();
+  private final Site reporter;
+  private final Queue<HeuristicOutcome> reports = new ArrayDeque<>();
   private long last;
 
   /** When the one timer for all requests fires, if it runs. */
@@ -62,10 +77,9 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     super(context);
     this.timers = timers;
     this.setup = setup;
-    this.self =
-        setup
-            .network()
-            .register(name, Reply.class, context.messageAdapter(Reply.class, Heard::new));
+    ActorRef<TxMessage> ear = context.messageAdapter(TxMessage.class, Heard::new);
+    this.self = setup.network().register(Site.actor(name), TxMessage.class, ear);
+    this.reporter = Site.at(name, self);
   }
 
   static Behavior<Command> create(TxSetup setup, String name) {
@@ -83,7 +97,9 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     return newReceiveBuilder()
         .onMessage(Ask.class, this::onAsk)
         .onMessage(Heard.class, this::onHeard)
+        .onMessage(Lost.class, this::onLost)
         .onMessageEquals(Timer.DUE, this::onDue)
+        .onMessageEquals(Timer.REPORT, this::report)
         .build();
   }
 
@@ -107,7 +123,12 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
 
   private void send(long number, Ask ask, int sent) {
     Request request = ask.request().apply(new Caller(self, number));
-    if (setup.isOver(ask.deadline())) {
+    Optional<String> shutOut = setup.hints().whyShutOut();
+    if (shutOut.isPresent()) {
+      open.remove(number);
+      Reason reason = commits(request) ? Reason.UNKNOWN_OUTCOME : Reason.REFUSED;
+      ask.answer().complete(new Refused(reason, shutOut.get()));
+    } else if (setup.isOver(ask.deadline())) {
       open.remove(number);
       ask.answer().complete(silence(ask.site(), request));
     } else {
@@ -126,12 +147,14 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     }
   }
 
+  private static boolean commits(Request request) {
+    return request instanceof Decide
+        || Sizes.ofWritesIn(request) > 0
+        || request instanceof Resolve
+        || request instanceof Dismiss;
+  }
+
   private static Refused silence(Site site, Request request) {
-    boolean commits =
-        request instanceof Decide
-            || Sizes.ofWritesIn(request) > 0
-            || request instanceof Resolve
-            || request instanceof Dismiss;
     String or =
         request instanceof Read
                 || request instanceof ReadAt
@@ -140,14 +163,35 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
             ? ", or a lock there was not freed"
             : "";
     return new Refused(
-        commits ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
+        commits(request) ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
         site.id() + " has not answered within troupe.tx.time-limit" + or);
   }
 
   private Behavior<Command> onHeard(Heard heard) {
-    Open request = open.remove(heard.reply().number());
-    if (request != null) {
-      request.ask().answer().complete(heard.reply().answer());
+    if (heard.message() instanceof Reply reply) {
+      Open request = open.remove(reply.number());
+      if (request != null) {
+        request.ask().answer().complete(reply.answer());
+      }
+    } else if (heard.message() instanceof Forget recorded
+        && reports.removeIf(outcome -> outcome.id().equals(recorded.id()))) {
+      return report();
+    }
+    return this;
+  }
+
+  private Behavior<Command> onLost(Lost lost) {
+    if (reports.size() < MAX_REPORTS) {
+      reports.add(lost.outcome());
+    }
+    return reports.size() == 1 ? report() : this;
+  }
+
+  /** Repeats the oldest until the coordinator has it on record. */
+  private Behavior<Command> report() {
+    if (!reports.isEmpty()) {
+      setup.coordinator().send(setup.network(), new Report(reports.peek(), reporter));
+      timers.startSingleTimer(Timer.REPORT, longestPause(setup));
     }
     return this;
   }

@@ -74,5 +74,7 @@ public final class TxKryo implements KryoModule {
     table.add(592, TxEvent.EntityPrepared.class);
     table.add(593, TxEvent.Confirmed.class);
     table.add(594, EntityState.class);
+    table.add(595, TxMessage.Claim.class);
+    table.add(596, TxMessage.NameHeld.class);
   }
 }

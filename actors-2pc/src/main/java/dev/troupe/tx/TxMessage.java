@@ -76,13 +76,26 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    * Answered with a {@link Ticket}.
    *
    * @param identify asks for the {@link Identity} instead
+   * @param claim null, or else the Identity also grants this claim
    */
   @Growing
-  record GetTimestamp(Caller caller, boolean identify) implements Request {
+  record GetTimestamp(Caller caller, boolean identify, Claim claim) implements Request {
     GetTimestamp(Caller caller) {
-      this(caller, false);
+      this(caller, false, null);
     }
   }
+
+  /**
+   * Asks for the lease on an application's name.
+   *
+   * @param life tells the process from others of that name
+   * @param renews whether its last answer was a grant
+   * @param ends gives the lease back
+   */
+  record Claim(String name, long life, boolean renews, boolean ends) implements KryoMessage {}
+
+  /** Another process has the lease, and has renewed it so long ago. */
+  record NameHeld(long silentNanos) implements Answer {}
 
   /**
    * Tells a coordinator from all others, also of the same name, for as long as its journal lasts.
@@ -143,7 +156,18 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
 
   // ---- operators
 
-  record ListUnfinished(Caller caller) implements Request {}
+  /**
+   * Answered with {@link Listed}.
+   *
+   * @param awaited null, or else a committed transaction. A resource then answers Done instead,
+   *     when it has carried that commit out.
+   */
+  @Growing
+  record ListUnfinished(Caller caller, TxId awaited) implements Request {
+    ListUnfinished(Caller caller) {
+      this(caller, null);
+    }
+  }
 
   @Growing
   record Listed(List<Unfinished> all, List<HeuristicOutcome> heuristics) implements Answer {}

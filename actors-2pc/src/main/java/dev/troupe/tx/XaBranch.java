@@ -8,6 +8,9 @@ import javax.transaction.xa.XAResource;
 /** One transaction in a database, which has a connection until it ends. Its methods block. */
 final class XaBranch {
 
+  private static final String ENDED_EARLY =
+      "a stored function has committed or rolled back the branch before its end";
+
   enum State {
     ACTIVE,
     /** Has voted Yes, and has nothing to commit. */
@@ -76,6 +79,7 @@ final class XaBranch {
         start(isFirst);
       }
       T result = work.run(lent.connection());
+      lent.requireUnspoiled();
       usable = true;
       return result;
     } catch (SQLException | XAException | RuntimeException e) {
@@ -90,7 +94,7 @@ final class XaBranch {
     Optional<XaSession> idle = pool.takeIdle();
     reused = idle.isPresent();
     session = reused ? idle.get() : pool.open();
-    lent = new LentConnection(session.statements(), session.usesSql());
+    lent = new LentConnection(session);
     session.start(xid);
   }
 
@@ -130,6 +134,10 @@ final class XaBranch {
   }
 
   private void prepareInSession() throws SQLException, XAException {
+    lent.requireUnspoiled();
+    if (lent.hasEndedEarly()) {
+      throw new SQLException(ENDED_EARLY);
+    }
     int vote = XAResource.XA_OK;
     if (session.usesSql()) {
       state = State.UNKNOWN;
@@ -164,6 +172,10 @@ final class XaBranch {
     boolean isInStep = usable || failure instanceof SQLException;
     usable = false;
     if (heuristic != null) {
+      throw heuristic;
+    } else if (state == State.ACTIVE && lent != null && lent.hasEndedEarly()) {
+      heuristic = new HeuristicException(ENDED_EARLY);
+      release();
       throw heuristic;
     } else if (state == State.ACTIVE && !commit && session != null && isInStep) {
       clean = session.rollBack(xid);

@@ -25,12 +25,9 @@ import javax.transaction.xa.XAResource;
  */
 public final class XaDatabase implements Resource {
 
-  /** The class of SQL states for a deadlock, and for a failure to serialize. */
-  private static final String ROLLED_BACK = "40";
-
   /**
-   * Statements of a transaction. They neither commit nor close the connection, which serves other
-   * transactions afterwards.
+   * Statements of a transaction. The connection refuses whatever would commit or roll back, and
+   * serves other transactions afterwards.
    */
   public interface Statements<T> {
     T run(Connection connection) throws SQLException;
@@ -60,6 +57,19 @@ public final class XaDatabase implements Resource {
           execute(attempt.id(), enlisted, !attempt.usesSeveralSites(), statements));
     }
     return execute(transaction.id(), transaction.enlist(site), true, statements);
+  }
+
+  /** Does the same in a blocking body, and waits for the statements. */
+  public <T> T execute(BlockingTransaction transaction, Statements<T> statements)
+      throws SQLException {
+    try {
+      return transaction.await(tx -> execute(tx, statements));
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof SQLException failure) {
+        throw failure;
+      }
+      throw e;
+    }
   }
 
   private <T> CompletionStage<T> execute(
@@ -171,10 +181,8 @@ public final class XaDatabase implements Resource {
           try {
             return work.call();
           } catch (Exception e) {
-            boolean conflict =
-                TxException.sqlStates(e).anyMatch(state -> state.startsWith(ROLLED_BACK));
             throw new CompletionException(
-                conflict
+                XaSession.isRolledBack(e)
                     ? new TxException(
                         TxException.Reason.CONFLICT, site.name() + ": " + TxException.describe(e))
                     : e);

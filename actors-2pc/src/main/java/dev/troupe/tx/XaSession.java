@@ -25,6 +25,10 @@ final class XaSession implements AutoCloseable {
   static final long NO_RECEIPT = 0;
 
   private static final String H2_ADMIN_REQUIRED = "90040";
+
+  /** The class of SQL states for a deadlock, and for a failure to serialize. */
+  private static final String ROLLED_BACK = "40";
+
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
   private static final String INVALID_PARAMETER = "22023";
   private static final String POSTGRESQL_XA = "org.postgresql.xa.PGXAConnection";
@@ -142,6 +146,11 @@ final class XaSession implements AutoCloseable {
     return "H2".equals(statements.getMetaData().getDatabaseProductName());
   }
 
+  /** Null while H2's open transaction has changed nothing. */
+  String h2Transaction() throws SQLException {
+    return query("SELECT TRANSACTION_ID()");
+  }
+
   /** H2 lets any user prepare, and shows all but administrators an empty list of branches. */
   void requireRightToRecover() throws SQLException {
     if (!isH2()) {
@@ -161,6 +170,10 @@ final class XaSession implements AutoCloseable {
     return new TxException(
         TxException.Reason.REFUSED,
         "the database's branches could not be recovered after a crash: " + why);
+  }
+
+  static boolean isRolledBack(Throwable failure) {
+    return TxException.sqlStates(failure).anyMatch(state -> state.startsWith(ROLLED_BACK));
   }
 
   static boolean isDenied(XAException failure) {

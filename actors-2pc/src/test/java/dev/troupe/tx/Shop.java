@@ -50,6 +50,7 @@ final class Shop {
         pekko.persistence { journal.plugin = troupe.journal, snapshot-store.plugin = troupe.snapshot-store }
         troupe.journal.reserve-bytes = 4 MiB
         troupe.tx { time-limit = 60s, vote-timeout = 30s, resend-interval = 20ms, snapshot-events = 3 }
+        troupe.tx.commit-timeout = 200ms # tests hold commits back
         """;
     system =
         ActorSystem.create(

@@ -3,6 +3,7 @@ package dev.troupe.tx;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -288,9 +291,11 @@ abstract class XaContract {
   void oneConnectionServesCommitsAbortsAndFailedStatements() throws Exception {
     XaPool pool = pool(1);
     XaBranch first = sale(pool, 1, true);
-    Connection real = first.run(true, connection -> connection.unwrap(Connection.class));
     first.prepare();
     first.end(true);
+    XaSession session = pool.takeIdle().orElseThrow();
+    pool.giveBack(session);
+    Connection real = session.statements();
     sale(pool, 2, true).end(false);
     XaBranch prepared = sale(pool, 3, true);
     prepared.prepare();
@@ -301,14 +306,68 @@ abstract class XaContract {
     failed.end(false);
 
     XaBranch last = sale(pool, 5, true);
-    assertThat(last.<Connection>run(true, it -> it.unwrap(Connection.class))).isSameAs(real);
     last.prepare();
     last.end(true);
+    assertThat(pool.takeIdle()).containsSame(session);
+    pool.giveBack(session);
     assertThat(sql("select count(*) from sales")).isEqualTo(2);
     pool.closeUnused();
     assertThat(real.isClosed()).isFalse();
     pool.closeUnused();
     assertThat(real.isClosed()).isTrue();
+  }
+
+  @Test
+  void statementsCannotEndTheirBranchEvenIfTheyCatchTheRefusal() throws Exception {
+    XaPool pool = pool(1);
+    List<ThrowingConsumer<Connection>> slips =
+        List.of(
+            Connection::commit,
+            Connection::rollback,
+            it -> it.unwrap(Connection.class).setAutoCommit(true),
+            it -> it.createStatement().getConnection().commit(),
+            it -> it.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE),
+            it -> it.createStatement().execute("select 1; commit"));
+    for (var slip : slips) {
+      XaBranch branch = sale(pool, 1, true);
+      assertThatThrownBy(() -> branch.run(true, it -> catchThrowable(() -> slip.accept(it))))
+          .hasMessageContaining("the coordinator ends");
+      assertThatThrownBy(branch::prepare).isInstanceOf(SQLException.class);
+      branch.end(false);
+      assertThat(sql("select count(*) from sales")).isZero();
+    }
+    pool.stop();
+  }
+
+  @Test
+  void aBlockingBodyMayCloseItsConnectionAndUseSavepoints() throws Exception {
+    Shop shop = start(source());
+    XaDatabase.Statements<Boolean> undone =
+        connection -> {
+          Savepoint before = connection.setSavepoint();
+          connection.createStatement().execute(SALE);
+          connection.rollback(before);
+          return true;
+        };
+    XaDatabase.Statements<Boolean> closing =
+        connection -> {
+          try (connection) {
+            return connection.createStatement().execute(SALE);
+          }
+        };
+    for (var both : List.of(List.of(undone), List.of(closing, undone, closing))) {
+      shop.transactions
+          .runBlocking(
+              tx -> {
+                for (var statements : both) {
+                  shop.database.execute(tx, statements);
+                }
+                return true;
+              })
+          .toCompletableFuture()
+          .join();
+    }
+    assertQuietWithSales(shop, 2);
   }
 
   @Test

@@ -104,6 +104,21 @@ class XaH2Test extends XaContract {
     assertThat(forgotten).hasValue(forgets);
   }
 
+  @Test
+  void aDefinitionIsRefusedAndAFunctionThatCommitsIsAHeuristicOutcome() throws SQLException {
+    sql("create alias early as 'void f(java.sql.Connection c) throws Exception { c.commit(); }'");
+    Shop shop = start(source());
+    assertThatThrownBy(shop.run(SALE + "; create table more (n int)")::join)
+        .hasMessageContaining("the coordinator ends");
+    assertQuietWithSales(shop, 0);
+
+    var run =
+        shop.transactions.run(
+            tx -> shop.execute(tx, SALE).thenCompose(done -> shop.execute(tx, "call early()")));
+    assertThatThrownBy(run.toCompletableFuture()::join).hasMessageContaining("a stored function");
+    Await.until(() -> shop.heuristics().size() == 1);
+  }
+
   /** A branch that H2 did not list would be taken for one without changes. */
   @Test
   void aDatabaseInMemoryKeepsItsCommit() throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 import org.postgresql.xa.PGXADataSource;
 
 @Tag("slow")
@@ -125,20 +126,16 @@ class XaPostgresTest extends XaContract {
   }
 
   @Test
-  void statementsCannotEndTheirBranch() throws Exception {
+  void definitionsAndTheDriversOwnInterfaceArePartOfTheBranch() throws Exception {
     XaBranch branch = newBranch(source());
     branch.run(
         true,
         connection -> {
-          connection.createStatement().execute(SALE);
-          assertThatThrownBy(connection::commit).hasMessageContaining("the coordinator ends");
-          assertThatThrownBy(connection::rollback).hasMessageContaining("the coordinator ends");
-          assertThatThrownBy(() -> connection.setAutoCommit(true))
-              .hasMessageContaining("the coordinator ends");
-          return true;
+          connection.createStatement().execute("create table more (n int)");
+          return connection.unwrap(PGConnection.class).getCopyAPI();
         });
     branch.end(false);
-    assertThat(sql("select count(*) from sales")).isZero();
+    assertThat(sql("select count(*) from pg_tables where tablename = 'more'")).isZero();
   }
 
   @ParameterizedTest

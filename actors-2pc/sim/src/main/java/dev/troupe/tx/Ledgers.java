@@ -13,6 +13,7 @@ import dev.troupe.tx.sim.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -76,7 +77,11 @@ final class Ledgers {
     root.spawnAnonymous(ResourceParticipant.create(setup, site, new Slow(xa, system, world)));
     applications.put(
         node,
-        new Application(manager, setup.coordinator(), xa, Transactions.connect(system, setup)));
+        new Application(
+            manager,
+            setup.coordinator(),
+            xa,
+            Transactions.connect(system, setup, world.bodyThreads)));
   }
 
   /** Lets each application run a transaction soon. */
@@ -95,17 +100,28 @@ final class Ledgers {
           Application there = applications.get(node);
           return there
               .client()
-              .run(
-                  tx ->
-                      there
-                          .database()
-                          .execute(tx, connection -> true)
-                          .thenCompose(
-                              done ->
-                                  givesUp
-                                      ? CompletableFuture.failedFuture(new CancellationException())
-                                      : CompletableFuture.completedFuture(done)));
+              .commitBlocking(
+                  tx -> {
+                    there.database().execute(tx, connection -> true);
+                    if (givesUp) {
+                      throw new CancellationException();
+                    }
+                    return tx.id();
+                  })
+              .thenApply(this::judge);
         });
+  }
+
+  private boolean judge(TxResult<TxId> result) {
+    Branch branch = database.branches.get(result.value());
+    world.count(result.pending().isEmpty() ? "commits confirmed" : "commits pending");
+    world.require(
+        !result.pending().isEmpty()
+            || Objects.equals(branch.committed, true)
+            || cannotBeKnown(branch),
+        "a transaction completes when its database has committed, or names it",
+        result);
+    return true;
   }
 
   void see(TxMessage message) {

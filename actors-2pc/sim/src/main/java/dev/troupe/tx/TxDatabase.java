@@ -84,6 +84,9 @@ public final class TxDatabase implements Database {
   @Override
   public CompletionStage<Boolean> transfer(String node, Transfer transfer) {
     boolean withResource = world.sim.random().nextInt(3) == 0;
+    if (!withResource && world.sim.random().nextInt(3) == 0) {
+      return world.client(node, client -> client.runBlocking(tx -> move(node, tx, transfer)));
+    }
     ArrayDeque<TxId> attempts = new ArrayDeque<>();
     Function<Transaction, CompletionStage<Boolean>> body =
         tx -> {
@@ -107,6 +110,11 @@ public final class TxDatabase implements Database {
                 enlisted.put(attempts.getLast(), failure == null);
               }
             });
+  }
+
+  private boolean move(String node, BlockingTransaction tx, Transfer transfer) {
+    return add(node, tx, transfer.from(), -transfer.amount())
+        && add(node, tx, transfer.to(), transfer.amount());
   }
 
   /** An entity refuses to go below nothing, which has to undo the credit. */
@@ -149,6 +157,18 @@ public final class TxDatabase implements Database {
               }
               return left >= 0;
             });
+  }
+
+  private boolean add(String node, BlockingTransaction tx, String account, long amount) {
+    if (isEntity(account)) {
+      world.sharding.on(node).change(tx, account, (amount < 0 ? "" : "+") + amount);
+      return true;
+    }
+    long next = Database.balance(TxWorld.text(tx.getForUpdate(siteOf(account), account))) + amount;
+    if (next >= 0) {
+      tx.put(siteOf(account), account, TxWorld.bytes(next));
+    }
+    return next >= 0;
   }
 
   private CompletionStage<Boolean> add(Transaction tx, String account, long amount) {

@@ -42,6 +42,7 @@ final class TxWorld extends World {
       troupe.kryo.modules.tx-sim = "dev.troupe.tx.SimShardingKryo"
       troupe.replicated.part-bytes = 64 KiB
       troupe.tx { time-limit = 2s, vote-timeout = 1s, resend-interval = 60ms, snapshot-events = 25 }
+      troupe.tx.commit-timeout = 1s
       troupe.tx.pool { max-connections = %s, max-wait = 0 } # a simulation has one thread
       """
           .formatted(SimXaDatabase.MOST_CONNECTIONS);
@@ -54,6 +55,9 @@ final class TxWorld extends World {
   final SimResource resource = new SimResource(this);
   final Ledgers ledgers;
   final SimSharding sharding = new SimSharding(this);
+
+  final SimBodyThreads bodyThreads = new SimBodyThreads();
+  final Map<String, TxSetup> setups = new HashMap<>();
 
   /** By node, those that its failure detector suspects. */
   final Map<String, Set<String>> suspected = new HashMap<>();
@@ -113,7 +117,8 @@ final class TxWorld extends World {
             node.random(),
             coordinator);
     networks.put(node.nodeName(), network);
-    clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup));
+    clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup, bodyThreads));
+    setups.put(node.nodeName(), setup);
     ledgers.start(root, node.nodeName(), setup);
     if (onGroup) {
       sharding.start(root, node.nodeName(), setup);
@@ -174,6 +179,15 @@ final class TxWorld extends World {
           "nothing stays in doubt at " + site.name(),
           () -> client(CLIENT, all -> all.inDoubt(site)),
           List::isEmpty);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      bodyThreads.close();
     }
   }
 

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,19 +35,27 @@ class BodyStagesTest {
   }
 
   @Test
-  void aBodyThatBlocksGetsItsAnswers() {
-    BodyStages stages = new BodyStages(CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS));
+  void aBodyThatWaitsForItsOwnStageGetsItsAnswers() {
+    BodyStages stages = new BodyStages(task -> {});
     int sum =
-        play(
-            stages,
+        play(stages, () -> quickCall(stages).thenApply(one -> one + quickCall(stages).join()));
+    assertThat(sum).isEqualTo(2);
+  }
+
+  @Test
+  void aBodyThatWaitsBehindAnotherFutureIsFreedWhenItsAttemptIsGivenUp() {
+    BodyStages stages = new BodyStages(Runnable::run);
+    CompletableFuture<Object> body =
+        CompletableFuture.supplyAsync(
             () ->
-                quickCall(stages)
-                    .thenApply(
-                        one ->
-                            one
-                                + (Integer) CompletableFuture.anyOf(quickCall(stages)).join()
-                                + quickCall(stages).join()));
-    assertThat(sum).isEqualTo(3);
+                play(
+                    stages,
+                    () -> completedFuture(CompletableFuture.allOf(quickCall(stages)).join())));
+    while (!stages.holdsAnswers()) {
+      Thread.onSpinWait();
+    }
+    stages.abandon();
+    assertThat(body.join()).isNull();
   }
 
   @Test
@@ -68,22 +75,13 @@ class BodyStagesTest {
   }
 
   @Test
-  void anAnswerWaitsForAnAsynchronousFunctionButNotForEver() {
-    Queue<Runnable> moments = new ArrayDeque<>();
+  void anAnswerWaitsForAnAsynchronousFunction() {
     Queue<Runnable> pool = new ArrayDeque<>();
-    BodyStages stages = new BodyStages(moments::add);
+    BodyStages stages = new BodyStages(task -> {});
     var unused = quickCall(stages).thenRunAsync(() -> {}, pool::add);
     CompletableFuture<Integer> first = quickCall(stages);
     assertThat(first).isNotDone();
     pool.remove().run();
     assertThat(first).isDone();
-
-    var neverRun = first.thenRunAsync(() -> {}, pool::add);
-    CompletableFuture<Integer> second = quickCall(stages);
-    while (!moments.isEmpty()) {
-      moments.remove().run();
-    }
-    assertThat(second).isDone();
-    assertThat(neverRun).isNotDone();
   }
 }

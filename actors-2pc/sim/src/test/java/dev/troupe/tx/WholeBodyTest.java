@@ -206,11 +206,57 @@ class WholeBodyTest extends TxScene {
   }
 
   @Test
-  void aCallOnAFinishedTransactionThrows() {
+  void aCallAfterTheCommitThrowsAndIsAHeuristicOutcome() {
     List<Transaction> kept = new ArrayList<>();
     world.await(markXAnd(kept::add));
-    assertThatThrownBy(() -> kept.get(0).put(world.b, "y", MARK))
+    lose(to(world.coordinator, TxMessage.Report.class));
+    assertTooLate(kept.get(0));
+    restart("n1");
+    pass(1_000);
+    assertThat(heuristics())
+        .singleElement()
+        .asString()
+        .contains(kept.get(0).id() + " was to commit at b", "too late");
+    world.await(world.client("c1", client -> client.dismiss(world.coordinator, kept.get(0).id())));
+    pass(1_000);
+    assertThat(heuristics()).isEmpty();
+  }
+
+  @Test
+  void aCallDuringTheVoteIsAHeuristicOutcomeOnlyIfThatCommits() {
+    List<Transaction> kept = new ArrayList<>();
+    lose(to(world.coordinator, TxMessage.Yes.class));
+    var result = run(tx -> markXAndEnlist(tx, kept));
+    runUntil(to(world.coordinator, TxMessage.Yes.class));
+    assertTooLate(kept.get(0));
+    restart("n1");
+    lose(to(world.coordinator, TxMessage.Yes.class));
+    sent.clear();
+    runUntil(one -> one.message() instanceof TxMessage.Yes yes && yes.id().attempt() > 1);
+    Transaction last = kept.get(kept.size() - 1);
+    assertTooLate(last);
+    lose(one -> false);
+    world.await(result);
+    pass(500);
+    assertThat(heuristics()).extracting(HeuristicOutcome::id).containsExactly(last.id());
+  }
+
+  private CompletionStage<Void> markXAndEnlist(Transaction tx, List<Transaction> kept) {
+    kept.add(tx);
+    return mark(tx, world.a, "x").thenCompose(done -> tx.enlist(world.outside));
+  }
+
+  private void assertTooLate(Transaction tx) {
+    var late =
+        world.on(
+            TxWorld.CLIENT,
+            () -> CompletableFuture.runAsync(() -> tx.put(world.b, "y", MARK), Runnable::run));
+    assertThatThrownBy(() -> world.await(late))
         .hasMessageContaining("has ended before this call to b");
+  }
+
+  private List<HeuristicOutcome> heuristics() {
+    return world.await(world.client("c1", client -> client.heuristicOutcomes(world.coordinator)));
   }
 
   @Test

@@ -74,7 +74,9 @@ class ReadmeTest {
             "troupe.tx.time-limit",
             "60s",
             "troupe.tx.vote-timeout",
-            "30s");
+            "30s",
+            "troupe.tx.commit-timeout",
+            "1s");
     system =
         ActorSystem.create(
             Behaviors.empty(),

@@ -59,11 +59,11 @@ class TxApplicationTest {
   private static CompletionStage<Integer> sell(
       TxApplication shop, XaDatabase orders, XaDatabase ledger) {
     return shop.transactions()
-        .run(
-            tx ->
-                orders
-                    .execute(tx, connection -> insertOrder(connection))
-                    .thenCompose(done -> ledger.execute(tx, connection -> pay(connection))));
+        .runBlocking(
+            tx -> {
+              orders.execute(tx, connection -> insertOrder(connection));
+              return ledger.execute(tx, connection -> pay(connection));
+            });
   }
 
   private static int insertOrder(Connection connection) throws SQLException {

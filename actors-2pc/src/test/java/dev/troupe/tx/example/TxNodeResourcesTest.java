@@ -44,7 +44,7 @@ class TxNodeResourcesTest {
   static final TroupeCluster CLUSTER =
       TroupeCluster.ofVoters(1)
           .workers(1)
-          .config("troupe.tx { time-limit = 60s, vote-timeout = 30s }")
+          .config("troupe.tx { time-limit = 60s, vote-timeout = 30s, commit-timeout = 1s }")
           .configOfNode(node -> "troupe.cluster.lane.port = 0")
           .with(TxNode::get);
 

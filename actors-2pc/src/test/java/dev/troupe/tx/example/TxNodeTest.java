@@ -52,14 +52,18 @@ class TxNodeTest {
   }
 
   /** The README's code. */
-  private static CompletionStage<Void> order(ActorSystem<?> system, String seat, byte[] buyer) {
+  private static CompletionStage<Boolean> order(ActorSystem<?> system, String seat, byte[] buyer) {
     TxNode node = TxNode.get(system);
     Site orders = node.table("orders");
     return node.transactions()
-        .run(
-            tx ->
-                tx.getForUpdate(orders, seat)
-                    .thenAccept(old -> tx.put(orders, seat, old.orElse(buyer))));
+        .runBlocking(
+            tx -> {
+              boolean free = tx.getForUpdate(orders, seat).isEmpty();
+              if (free) {
+                tx.put(orders, seat, buyer);
+              }
+              return free;
+            });
   }
 
   private CompletionStage<Void> sell(String from, String item) {

@@ -25,9 +25,9 @@ final class Bookings {
     transactions = TxNode.get(system).transactions();
   }
 
-  /** The account after the booking. The commit waits for the seats, and fails if one refuses. */
+  /** The account after the booking. If a seat or the account refuses, nothing changes. */
   CompletionStage<Account> book(String customer, List<String> wanted) {
-    return transactions.run(
+    return transactions.runBlocking(
         tx -> {
           wanted.forEach(seat -> seats.change(tx, seat, new Reservation(customer)));
           return accounts.change(tx, customer, new Payment(PRICE * wanted.size()));
@@ -35,10 +35,10 @@ final class Bookings {
   }
 
   CompletionStage<Seat> seat(String id) {
-    return transactions.run(tx -> seats.read(tx, id));
+    return transactions.runBlocking(tx -> seats.read(tx, id));
   }
 
   CompletionStage<Account> account(String customer) {
-    return transactions.run(tx -> accounts.read(tx, customer));
+    return transactions.runBlocking(tx -> accounts.read(tx, customer));
   }
 }

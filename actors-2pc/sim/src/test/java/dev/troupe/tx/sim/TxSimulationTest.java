@@ -32,6 +32,7 @@ class TxSimulationTest {
             "transactions side by side",
             "shards moved",
             "inquiries",
+            "commits confirmed",
             "commits at entities",
             "entities passivated",
             "branches ended by hand",

@@ -2,6 +2,7 @@ package dev.troupe.app.node.services;
 
 import static dev.troupe.app.node.Commands.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
@@ -73,7 +74,7 @@ class TxServiceTest {
   }
 
   @Test
-  void aVoterWithoutTheRoleRunsItWithPinnedMasters() {
+  void aVoterWithoutTheRoleRunsItWithPinnedMastersAndRefusesASecondOfOneName() {
     start(
         1,
         """
@@ -84,6 +85,8 @@ class TxServiceTest {
     TxId id = sell("shop", till);
     Await.until(() -> till.committed.contains(id));
     assertThat(tx(nodes.places().get(1), "coordinator")).isEqualTo("n1");
+    assertThatThrownBy(() -> sell("shop", new Till()))
+        .hasMessageContaining("another running process has the name shop");
   }
 
   /** A single voter gets a worker. */
@@ -103,7 +106,7 @@ class TxServiceTest {
         ActorSystem.create(
             Behaviors.empty(),
             "shop",
-            ConfigFactory.parseString("troupe.tx.time-limit = 60s")
+            ConfigFactory.parseString("troupe.tx { time-limit = 60s, commit-timeout = 1s }")
                 .withFallback(ConfigFactory.defaultReference()));
     applications.add(system);
     return TxApplication.connect(system, LaneSettings.client(name), voters);

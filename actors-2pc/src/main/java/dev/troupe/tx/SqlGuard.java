@@ -1,0 +1,97 @@
+package dev.troupe.tx;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Finds the SQL that would end one branch before its coordinator does. */
+final class SqlGuard {
+  private static final Pattern PLAIN =
+      Pattern.compile("(?i)\\s*+(select|insert|update|delete)\\s[^;]*+");
+
+  private static final Pattern COMMENT_OR_LITERAL =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(?s)(--|//)[^\\r\\n]*+",
+              "/\\*(?:[^*/]++|\\*(?!/)|/(?!\\*)|/\\*.*?\\*/)*+\\*/",
+              "/\\*.*?\\*/",
+              "\\b[eE]'(?:[^'\\\\]++|\\\\.|'')*+'",
+              "'[^']*+'|\"[^\"]*+\"|`[^`]*+`",
+              "(?<![\\w$])(?<tag>\\$\\w*+\\$).*?\\k<tag>"));
+
+  private static final Pattern ENDS =
+      firstWords(
+          "commit|abort|rollback(?!( work| transaction)? to\\b)|xa|start transaction"
+              + "|begin(?=$| work| tran| isolation| read)|prepare (commit|transaction)"
+              + "|set( session| local)? (@@)?(session\\.)?autocommit(?![ =]+(off|false|0)$)");
+
+  /** PostgreSQL's other word for COMMIT, unless it closes a block. */
+  private static final Pattern END = firstWords("end");
+
+  private static final Pattern BLOCK = Pattern.compile("\\bbegin\\b");
+
+  private static final Pattern DEFINES =
+      firstWords(
+          "(create|drop)(?! temporary )|alter|truncate|rename|grant|revoke|comment|analyze"
+              + "|lock tables");
+
+  /** H2 commits at nearly all other statements, and its server knows of no branch. */
+  private static final Pattern SAFE_IN_H2 =
+      firstWords(
+          "select|insert|update|delete|merge|replace|with|values|table|call|explain|show"
+              + "|savepoint|release|rollback|create .*temporary table .* transactional"
+              + "|set (@\\w*|autocommit|lock_timeout|query_timeout|schema\\w*|time zone)");
+
+  private final Connection database;
+  private final boolean isH2;
+  private boolean begun;
+  private boolean usesSavepoints;
+
+  SqlGuard(Connection database, boolean isH2) {
+    this.database = database;
+    this.isH2 = isH2;
+  }
+
+  private static Pattern firstWords(String choices) {
+    return Pattern.compile("[ ({?=]*+(" + choices + ")\\b");
+  }
+
+  /** Whether it has passed anything but a SET. Until then an implicit commit keeps nothing. */
+  boolean hasBegun() {
+    return begun;
+  }
+
+  boolean hasSeenSavepoint() {
+    return usesSavepoints;
+  }
+
+  /** The text may have several statements. */
+  boolean allows(String sql) throws SQLException {
+    if (PLAIN.matcher(sql).matches()) {
+      begun = true;
+      return true;
+    }
+    String words = COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").toLowerCase(Locale.ROOT);
+    boolean hasBlock = BLOCK.matcher(words).find();
+    for (String text : words.split(";", -1)) {
+      String statement = text.replaceAll("\\s+", " ").strip();
+      begun |= !statement.isEmpty() && !statement.startsWith("set ");
+      usesSavepoints |= statement.startsWith("savepoint");
+      if (ENDS.matcher(statement).lookingAt()
+          || (!hasBlock && END.matcher(statement).lookingAt())
+          || (begun && !statement.isEmpty() && commitsImplicitly(statement))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean commitsImplicitly(String statement) throws SQLException {
+    return isH2
+        ? !SAFE_IN_H2.matcher(statement).lookingAt()
+        : DEFINES.matcher(statement).lookingAt()
+            && database.getMetaData().dataDefinitionCausesTransactionCommit();
+  }
+}
