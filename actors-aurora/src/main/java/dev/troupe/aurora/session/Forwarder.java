@@ -180,9 +180,13 @@ final class Forwarder {
 
     /** Reads need three segments and writes four, so reads can outlast the writer (§2.1). */
     private boolean mayFallBack() {
-      Duration limit = settings().replicaReadsAfter();
       return op != Op.EXPORT
-          && (router.withoutWriter().compareTo(limit) > 0 || (attempts > 0 && lasts(limit)));
+          && settings()
+              .replicaReadsAfter()
+              .filter(
+                  limit ->
+                      router.withoutWriter().compareTo(limit) > 0 || (attempts > 0 && lasts(limit)))
+              .isPresent();
     }
 
     private boolean lasts(Duration limit) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.aurora.engine.Limits;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The section {@code troupe.aurora.sql}; {@code aurora-sql.conf} explains each key. */
 public record SqlSettings(
@@ -18,7 +19,7 @@ public record SqlSettings(
     TimeLimit maxTurn,
     Duration silentAfter,
     Duration unavailableAfter,
-    Duration replicaReadsAfter,
+    Optional<Duration> replicaReadsAfter,
     long maxStatementBytes,
     int maxActiveSessions) {
 
@@ -58,7 +59,9 @@ public record SqlSettings(
         TimeLimit.of(config, "max-turn"),
         config.duration("silent-after"),
         config.duration("unavailable-after"),
-        config.duration("replica-reads-after"),
+        Optional.of("replica-reads-after")
+            .filter(key -> !config.text(key).equals("off"))
+            .map(config::duration),
         config.bytes("max-statement-bytes", 1024, 16 * MIB),
         config.count("max-active-sessions", 1, 1_000_000));
   }

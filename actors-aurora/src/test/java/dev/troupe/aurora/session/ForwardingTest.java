@@ -1,5 +1,6 @@
 package dev.troupe.aurora.session;
 
+import com.typesafe.config.ConfigFactory;
 import static dev.troupe.aurora.session.Sql.ENDLESS;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.run;
@@ -120,6 +121,17 @@ class ForwardingTest {
     aurora.away = "n1";
     assertThat(run(session, "SELECT count(*) FROM t")).isEqualTo("[[0]]");
     assertThat(aurora.node("n2").counters().statements()).isEqualTo(1);
+  }
+
+  @Test
+  void byDefaultOnlyAReplicaSessionReadsWithoutAWriter() {
+    assertThat(SqlSettings.of(ConfigFactory.load()).replicaReadsAfter()).isEmpty();
+    try (MemoryAurora cut = MemoryAurora.start(2, "troupe.aurora.sql.unavailable-after = 1 s")) {
+      cut.copies = (node, message) -> node.equals("n1") ? 0 : 1;
+      cut.away = "n1";
+      fails(cut.node("n2").client().session().execute("SELECT 1"), Reason.UNAVAILABLE, "writer");
+      assertThat(run(cut.node("n2").client().replicaSession(), "SELECT 1")).isEqualTo("[[1]]");
+    }
   }
 
   @Test
