@@ -137,7 +137,10 @@ class AuroraSoak {
 
   @Test
   void readsOutlastAZoneAndASegmentAndALostNodeIsRebuilt() throws IOException {
-    start("troupe.aurora { volume { groups = 1, replace-after = 10 s }, sql.replica-reads-after = 5 s }", "--workers", "1");
+    start(
+        "troupe.aurora { volume { groups = 1, replace-after = 10 s }, sql.replica-reads-after = 5 s }",
+        "--workers",
+        "1");
     JsonNode spread = awaitSettled(now -> !holding(now, 1).isEmpty());
     int zone = holding(spread, 2).get(0);
     int segment = holding(spread, 1).get(1);

@@ -1,12 +1,12 @@
 package dev.troupe.aurora.session;
 
-import com.typesafe.config.ConfigFactory;
 import static dev.troupe.aurora.session.Sql.ENDLESS;
 import static dev.troupe.aurora.session.Sql.fails;
 import static dev.troupe.aurora.session.Sql.run;
 import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.SqlSession.Transaction;

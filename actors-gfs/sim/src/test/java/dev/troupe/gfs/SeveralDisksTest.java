@@ -118,6 +118,23 @@ class SeveralDisksTest {
   }
 
   @Test
+  void theReplicasOfAServerWithOnlyReadOnlyDisksAreMadeElsewhere() {
+    first.health = Health.READ_ONLY;
+    second.health = Health.READ_ONLY;
+    put("/b");
+    world.switchOn("s2");
+
+    SimFiles elsewhere = world.sim.node("s2").files();
+    world.sim.runUntil(
+        () ->
+            world.chunkServers.disks("s2").stream()
+                    .mapToInt(disk -> FoundReplica.handles(elsewhere, disk.prefix).size())
+                    .sum()
+                == 2 * CHUNKS,
+        LIMIT.multipliedBy(6));
+  }
+
+  @Test
   void aChunkServerStartsWithoutADeadDiskAndTakesItBack() {
     world.switchOff("s1");
     first.health = Health.DEAD;

@@ -98,7 +98,6 @@ final class ChunkDisk {
   /** Whether a task has failed since the disk last showed that it can write. */
   private boolean doubted;
 
-  private boolean unreadable;
   private boolean measuring;
   private boolean checkpointing;
   private boolean checkpointFails;
@@ -185,8 +184,7 @@ final class ChunkDisk {
   }
 
   private void measured(Room room, Throwable failed) {
-    unreadable = failed != null;
-    if (unreadable || !doubted) {
+    if (failed != null || !doubted) {
       judge(room, failed);
       return;
     }
@@ -202,6 +200,7 @@ final class ChunkDisk {
 
   private void judge(Room room, Throwable failed) {
     measuring = false;
+    doubted |= failed != null;
     if (failed != null && failure == null) {
       LOG.error("The folder of chunks {} cannot be used; it is tried again", name, failed);
     } else if (failed == null && failure != null) {
@@ -233,9 +232,9 @@ final class ChunkDisk {
         });
   }
 
-  /** Whether its folder as a whole could not be read when that was last tried. */
+  /** Whether its folder failed when last tried. Even a read opens its files for writing. */
   boolean isUnreadable() {
-    return unreadable;
+    return failure != null;
   }
 
   /** For how many heartbeats it has failed or hung. */
