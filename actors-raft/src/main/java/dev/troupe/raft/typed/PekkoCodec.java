@@ -3,6 +3,7 @@ package dev.troupe.raft.typed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
+import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoSerializer;
 import dev.troupe.raft.version.ClusterVersion;
 import java.nio.ByteBuffer;
@@ -60,23 +61,30 @@ final class PekkoCodec implements Codec {
     }
     try {
       Serializer serializer = serialization.findSerializerFor(value);
-      byte[] manifest = Serializers.manifestFor(serializer, value).getBytes(UTF_8);
-      byte[] body =
-          serializer instanceof KryoSerializer kryo && allCompareSums()
-              ? kryo.toGrowingBinary(value)
-              : serialization.serialize(value).get();
-      return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + body.length)
-          .putInt(serializer.identifier())
-          .putInt(manifest.length)
-          .put(manifest)
-          .put(body)
-          .array();
+      if (serializer instanceof KryoSerializer kryo && allCompareSums()) {
+        KryoCodec.Written written = kryo.writeGrowing(value);
+        return joined(serializer, written.manifest(), written.bytes());
+      }
+      return joined(
+          serializer,
+          Serializers.manifestFor(serializer, value),
+          serialization.serialize(value).get());
     } catch (Exception e) { // Scala throws checked exceptions undeclared
       throw new IllegalArgumentException(
           "cannot serialize %s (see pekko.actor.serialization-bindings): %s"
               .formatted(value.getClass().getName(), e),
           e);
     }
+  }
+
+  private static byte[] joined(Serializer serializer, String text, byte[] body) {
+    byte[] manifest = text.getBytes(UTF_8);
+    return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + body.length)
+        .putInt(serializer.identifier())
+        .putInt(manifest.length)
+        .put(manifest)
+        .put(body)
+        .array();
   }
 
   @Override

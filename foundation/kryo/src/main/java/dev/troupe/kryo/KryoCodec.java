@@ -85,16 +85,19 @@ public final class KryoCodec {
     return write(message, Arrays::copyOf);
   }
 
+  /** The bytes of a message, and its {@link #manifest}. */
+  public record Written(byte[] bytes, String manifest) {}
+
   /**
    * As {@link #toBytes}, but an earlier version of the application skips the components that it
    * lacks in any record. The caller must find out whether that loses something.
    */
-  public byte[] toGrowingBytes(Object message) {
+  public Written writeGrowing(Object message) {
     KryoLane lane = lanes.obtain();
     try {
       lane.kryo.growsAll = true;
-      encode(lane, message);
-      return lane.output.toBytes();
+      String manifest = encodeForManifest(lane, message);
+      return new Written(lane.output.toBytes(), manifest);
     } finally {
       lanes.release(lane);
     }
@@ -115,14 +118,18 @@ public final class KryoCodec {
     }
     KryoLane lane = lanes.obtain();
     try {
-      lane.kryo.written = Collections.newSetFromMap(new IdentityHashMap<>());
-      encode(lane, message);
-      return lane.kryo.written.stream().map(Layout::text).sorted().collect(Collectors.joining());
+      return encodeForManifest(lane, message);
     } catch (KryoFormatException reportedWithTheBytes) {
       return "";
     } finally {
       lanes.release(lane);
     }
+  }
+
+  private String encodeForManifest(KryoLane lane, Object message) {
+    lane.kryo.written = Collections.newSetFromMap(new IdentityHashMap<>());
+    encode(lane, message);
+    return lane.kryo.written.stream().map(Layout::text).sorted().collect(Collectors.joining());
   }
 
   /** Takes the bytes of one message, which stand at the start of a buffer that is used again. */

@@ -48,9 +48,9 @@ public final class KryoSerializer extends SerializerWithStringManifest
     return codec.toBytes(message);
   }
 
-  /** See {@link KryoCodec#toGrowingBytes}. */
-  public byte[] toGrowingBinary(Object message) {
-    return codec.toGrowingBytes(message);
+  /** See {@link KryoCodec#writeGrowing}. */
+  public KryoCodec.Written writeGrowing(Object message) {
+    return codec.writeGrowing(message);
   }
 
   /** No class is ever found by a name in the manifest. */

@@ -12,14 +12,19 @@ import java.util.stream.Stream;
  * Journals keep it, so its text never changes.
  *
  * @param names two characters of each name's hash
+ * @param text its entry in a manifest
  * @param flat whether no other record or enum can stand in a value
  */
-record Layout(int id, List<String> names, boolean flat) {
+record Layout(List<String> names, String text, boolean flat) {
   /** The place of a name that the reader lacks. */
   static final int UNKNOWN = -1;
 
   private static final String DIGITS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+
+  private Layout(int id, List<String> names, boolean flat) {
+    this(names, names.isEmpty() ? "" : id + ":" + String.join("", names) + ";", flat);
+  }
 
   static Layout of(int id, Class<?> type) {
     if (type.isEnum()) {
@@ -38,11 +43,6 @@ record Layout(int id, List<String> names, boolean flat) {
   private static String hash(String name) {
     int bits = (name.hashCode() * 0x9E3779B9) >>> 20;
     return "" + DIGITS.charAt(bits >> 6) + DIGITS.charAt(bits & 63);
-  }
-
-  /** Its entry in a manifest. */
-  String text() {
-    return names.isEmpty() ? "" : id + ":" + String.join("", names) + ";";
   }
 
   /**

@@ -85,8 +85,8 @@ class LayoutTest {
         .hasMessageContaining("Transfer lacks the component 2");
     Appended more = new Appended("bob", "ann", 5, "rent");
     assertThatThrownBy(() -> readAs(Transfer.class, more)).hasMessageContaining("@Growing");
-    KryoCodec writer = codec(Appended.class);
-    assertThat(codec(Transfer.class).fromBytes(writer.toGrowingBytes(more), writer.manifest(more)))
+    KryoCodec.Written written = codec(Appended.class).writeGrowing(more);
+    assertThat(codec(Transfer.class).fromBytes(written.bytes(), written.manifest()))
         .isEqualTo(TRANSFER);
   }
 

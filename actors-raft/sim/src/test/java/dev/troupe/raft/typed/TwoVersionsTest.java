@@ -52,6 +52,8 @@ class TwoVersionsTest {
 
     record Charge(long cents) implements RaftRequest<Till>, KryoMessage {}
 
+    record Limits(long daily) {}
+
     record Quote(long cents) implements RaftRequest<Long>, KryoMessage {}
 
     static final RaftBehavior<Till> BEHAVIOR =
@@ -77,6 +79,11 @@ class TwoVersionsTest {
       static Charge once() {
         return new Charge(0, 0, 1);
       }
+    }
+
+    static final class Limits {
+      long daily = 5;
+      long monthly = 100;
     }
 
     record Quote(long cents, Optional<Long> cap) implements RaftRequest<Long>, KryoMessage {}
@@ -161,6 +168,26 @@ class TwoVersionsTest {
     old.expect(1, edited.outcomes(1));
     assertThatThrownBy(() -> old.apply(2, 0, run.command()))
         .hasMessageContaining("read with other values");
+  }
+
+  @Test
+  void aFieldsInitializerIsItsDefault() {
+    V2.Limits limits = new V2.Limits();
+    assertThat(FieldSums.lostIn(new V1.Limits(5), FieldSums.withEmptyFields(limits))).isEmpty();
+    assertThat(FieldSums.lostIn(new V1.Limits(0), FieldSums.withEmptyFields(limits)))
+        .containsExactly("Limits.daily");
+    limits.monthly = 0;
+    assertThat(FieldSums.lostIn(new V1.Limits(5), FieldSums.withEmptyFields(limits)))
+        .containsExactly("Limits.monthly");
+  }
+
+  @Test
+  void aRenamedFieldIsLostEvenAtItsDefault() {
+    record Till(long cents, long discounts, String unit) {}
+    assertThat(
+            FieldSums.lostIn(
+                new Till(1, 0, null), FieldSums.withEmptyFields(new V2.Till(1, 0, "EUR"))))
+        .containsExactly("Till.currency");
   }
 
   @Test
