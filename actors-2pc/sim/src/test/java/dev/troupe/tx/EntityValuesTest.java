@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.kryo.KryoModule;
+import dev.troupe.kryo.KryoTable;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +31,32 @@ class EntityValuesTest {
           "entities",
           ConfigFactory.parseString(
                   "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }"
-                      + ", troupe.tx.dropped-fields = [Account.note]")
+                      + ", troupe.tx.dropped-fields = [Account.note]"
+                      + ", troupe.kryo.modules.values = \""
+                      + Module.class.getName()
+                      + "\"")
               .withFallback(ConfigFactory.defaultReference()));
 
   record Account(long cents) implements Serializable {}
+
+  record Purse(long cents, long debt) implements KryoMessage {}
+
+  static final class Module implements KryoModule {
+    @Override
+    public int firstId() {
+      return 9690;
+    }
+
+    @Override
+    public int lastId() {
+      return 9690;
+    }
+
+    @Override
+    public void register(KryoTable table) {
+      table.add(9690, Purse.class);
+    }
+  }
 
   /** Comes back in the natural order, as with Jackson. */
   record Bids(SortedSet<Integer> prices) implements Serializable {
@@ -51,14 +76,29 @@ class EntityValuesTest {
     byte[] bytes =
         new String(now.bytes(), ISO_8859_1).replace("cents", "coins").getBytes(ISO_8859_1);
     var sums = Map.of("Account.coins", now.sums().get("Account.cents"));
-    Payload old = new Payload(now.serializer(), now.manifest(), bytes, sums);
+    Payload old = new Payload(now.serializer(), now.manifest(), bytes, sums, null);
 
     for (Payload change : new Payload[] {null, Payload.of(serialization, 1L)}) {
       assertThatThrownBy(() -> accounts.after("a", old, change))
           .hasMessageContainingAll("loses or alters Account.coins", "migration");
     }
-    Payload ofFormat5 = new Payload(now.serializer(), now.manifest(), now.bytes(), Map.of());
+    Payload ofFormat5 = new Payload(now.serializer(), now.manifest(), now.bytes(), Map.of(), null);
     assertThat(ofFormat5.<Account>open(serialization)).isEqualTo(new Account(105));
+  }
+
+  @Test
+  void reorderedComponentsAreReadByNameAndRefusedWithoutNames() {
+    Serialization serialization = SerializationExtension.get(system);
+    Payload now = Payload.of(serialization, new Purse(5, 0));
+    byte[] reversed = Payload.of(serialization, new Purse(0, 5)).bytes();
+    String layout = now.layout().replaceFirst(":(..)(..);", ":$2$1;");
+    assertThat(
+            new Payload(now.serializer(), "", reversed, now.sums(), layout)
+                .<Purse>open(serialization))
+        .isEqualTo(new Purse(5, 0));
+    assertThatThrownBy(
+            () -> new Payload(now.serializer(), "", reversed, now.sums(), null).open(serialization))
+        .hasMessageContaining("loses or alters Purse.cents");
   }
 
   @Test
@@ -75,7 +115,7 @@ class EntityValuesTest {
   private Account migrated(Map<String, Long> sums, Account now) {
     Serialization serialization = SerializationExtension.get(system);
     Payload written = Payload.of(serialization, now);
-    return new Payload(written.serializer(), Bids.class.getName(), written.bytes(), sums)
+    return new Payload(written.serializer(), Bids.class.getName(), written.bytes(), sums, null)
         .open(serialization);
   }
 
