@@ -24,6 +24,9 @@ record ClusterCensus(ClusterNode node) implements Census {
 
   record Counts(Map<String, Long> byTopic) implements KryoMessage {}
 
+  /** Marks an embedded node without a vote, which has a port but not the store's role. */
+  static final String ROLE = "store-port";
+
   private static final String NAME = "store-census";
   private static final Duration LIMIT = Duration.ofMillis(1_500);
 
@@ -40,7 +43,8 @@ record ClusterCensus(ClusterNode node) implements Census {
   @Override
   public CompletionStage<List<Map<String, Long>>> askOthers(List<String> question) {
     List<CompletableFuture<Counts>> answers =
-        node.directory().playing(StoreNode.ROLE).stream()
+        node.directory().nodes().values().stream()
+            .filter(other -> other.roles().contains(StoreNode.ROLE) || other.roles().contains(ROLE))
             .filter(other -> other.reachable() && !other.name().equals(node.name()))
             .map(other -> ask(other, question))
             .toList();

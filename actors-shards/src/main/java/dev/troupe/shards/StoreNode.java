@@ -132,6 +132,9 @@ public final class StoreNode implements Extension {
   private static StoreNode configured(ClusterNode node) throws IOException {
     StoreNode store = new StoreNode(node, new ClusterHost(node));
     node.holdsData(ROLE, new GroupHandover(store));
+    if (!node.settings().isVoter()) {
+      node.announce(ClusterCensus.ROLE);
+    }
     if (store.config.getBoolean("troupe.cluster.redis.listen")) {
       store.listen(store.client(), connection -> {});
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
 
@@ -135,6 +136,9 @@ class StoreNodeTest {
     cluster = TroupeCluster.ofVoters(3).workers(1).config(PATIENT).with(StoreNode::get).start();
     Jedis forwarded = client("w1");
     assertAtomic(forwarded);
+    client("w1").sendCommand(Protocol.Command.SUBSCRIBE, "news");
+    Jedis voter = client("n1");
+    await(() -> assertThat(voter.pubsubNumSub("news")).containsEntry("news", 1L));
     String first = leader();
     int sentinel = store("w1").listenAsSentinel(0);
     awaitLeaderAsMaster(sentinel);

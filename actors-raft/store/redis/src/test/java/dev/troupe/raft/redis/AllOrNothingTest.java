@@ -97,6 +97,7 @@ class AllOrNothingTest {
           UNSUPPORTED | local new = cjson.new new()
           UNSUPPORTED | local function f(g) return g() end pcall(f, redis.acl_check_cmd)
           UNSUPPORTED | xpcall(rawget(string, 'dump'), type)
+          UNSUPPORTED | local s = 'x' s:dump()
           UNSUPPORTED | assert(cjson.new, 'needs it')
           UNSUPPORTED | return 'v' .. cmsgpack._VERSION
           UNSUPPORTED | pcall(loadstring('return coroutine.wrap(type)'))
