@@ -1,5 +1,8 @@
 package dev.troupe.app.audit;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.audit.Action;
@@ -28,6 +31,9 @@ public final class AuditLog implements Extension {
   public static final String NAME = "audit";
 
   private static final Duration RETRY = Duration.ofSeconds(5);
+
+  /** A flood of refused logins must not keep the disk busy with syncs. */
+  private static final long SYNC_MILLIS = 100;
   private static final String DROPPED =
       "has dropped the lines of %s-* before %s; troupe.node.audit.files keeps more";
 
@@ -65,15 +71,16 @@ public final class AuditLog implements Extension {
   public static void start(ActorSystem<?> system, String node, Path data, AuditSettings bounds) {
     AuditLog log = get(system);
 
+    var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    Executor soon = CompletableFuture.delayedExecutor(SYNC_MILLIS, TimeUnit.MILLISECONDS, blocking);
     for (Action.Kind kind : Action.Kind.values()) {
       LineFiles files = new LineFiles(data.resolve(NAME), word(kind), bounds);
       // The other kinds come from the ports' threads, which must not wait for the disk.
-      boolean sync = kind == Action.Kind.CHANGES;
+      Optional<Executor> sync = kind == Action.Kind.CHANGES ? Optional.empty() : Optional.of(soon);
       log.writers.put(word(kind), new AuditWriter(files, node, InstantSource.system(), sync));
     }
     Audit.get(system).writeTo(event -> log.write(event, event.action().kind()));
     Runnable flush = () -> log.writers.values().forEach(AuditWriter::flush);
-    var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     system.scheduler().scheduleWithFixedDelay(RETRY, RETRY, flush, blocking);
     system.classicSystem().registerOnTermination(flush);
     system.systemActorOf(

@@ -1,5 +1,8 @@
 package dev.troupe.app.audit;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
+import java.util.Optional;
 import dev.troupe.net.audit.AuditEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,17 +22,19 @@ final class AuditWriter {
   private final LineFiles files;
   private final String node;
   private final InstantSource clock;
-  private final boolean sync;
+  private final Optional<Executor> syncLater;
+  private final AtomicBoolean unsynced = new AtomicBoolean();
   private final Deque<byte[]> held = new ArrayDeque<>();
   private int heldBytes;
   private long lost;
   private boolean failing;
 
-  AuditWriter(LineFiles files, String node, InstantSource clock, boolean sync) {
+  /** Without the executor, each write waits for the disk. */
+  AuditWriter(LineFiles files, String node, InstantSource clock, Optional<Executor> syncLater) {
     this.files = files;
     this.node = node;
     this.clock = clock;
-    this.sync = sync;
+    this.syncLater = syncLater;
     try {
       files.recover();
     } catch (IOException | UncheckedIOException e) { // the first line tries again
@@ -58,11 +63,11 @@ final class AuditWriter {
   synchronized long flush() {
     try {
       while (!held.isEmpty()) {
-        files.append(held.peek(), sync);
+        append(held.peek());
         heldBytes -= held.remove().length;
       }
       if (lost > 0) {
-        files.append(AuditLine.ofLoss(clock.instant(), node, lost), sync);
+        append(AuditLine.ofLoss(clock.instant(), node, lost));
         lost = 0;
       }
       failing = false;
@@ -73,5 +78,22 @@ final class AuditWriter {
       failing = true;
     }
     return held.size() + lost;
+  }
+
+  private void append(byte[] line) throws IOException {
+    files.append(line, syncLater.isEmpty());
+    if (syncLater.isPresent() && !unsynced.getAndSet(true)) {
+      syncLater.get().execute(this::sync);
+    }
+  }
+
+  /** Outside the lock, for which the ports' threads would wait. */
+  private void sync() {
+    unsynced.set(false);
+    try {
+      files.sync();
+    } catch (IOException | UncheckedIOException e) {
+      LOG.warn("cannot sync the audit log: {}", e.toString());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.app.audit;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -106,6 +107,16 @@ final class LineFiles {
         newest = 0; // if this fails too, the next line recovers first
         file.setLength(end);
         throw e;
+      }
+    }
+  }
+
+  /** Makes the last lines durable, also if a new file has begun since. Any thread may call it. */
+  void sync() throws IOException {
+    List<Long> numbers = numbers();
+    for (long number : numbers.subList(Math.max(0, numbers.size() - 2), numbers.size())) {
+      try (FileInputStream file = new FileInputStream(file(number).toFile())) {
+        file.getFD().sync();
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.troupe.app.audit;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,7 @@ class AuditLogTest {
   }
 
   private AuditWriter writer(String node, String kind) {
-    return new AuditWriter(files(node, kind), node, () -> Instant.ofEpochMilli(++millis), false);
+    return new AuditWriter(files(node, kind), node, () -> Instant.ofEpochMilli(++millis), Optional.of(sync -> {}));
   }
 
   private static AuditEvent deletion(String path) {
@@ -59,6 +60,19 @@ class AuditLogTest {
       }
     }
     return all;
+  }
+
+  @Test
+  void linesThatDoNotWaitForTheDiskShareOneSyncSoonAfter() {
+    List<Runnable> syncs = new ArrayList<>();
+    AuditWriter writer =
+        new AuditWriter(files("n1", "work"), "n1", () -> Instant.EPOCH, Optional.of(syncs::add));
+    writer.write(deletion("/a"));
+    writer.write(deletion("/b"));
+    assertThat(syncs).hasSize(1);
+    syncs.remove(0).run();
+    writer.write(deletion("/c"));
+    assertThat(syncs).hasSize(1);
   }
 
   @Test
@@ -165,7 +179,7 @@ class AuditLogTest {
   void linesWaitForTheDiskAndThoseBeyondTheBoundAreCounted() throws IOException {
     Path obstacle = Files.createFile(top.resolve("n1"));
     LineFiles roomy = new LineFiles(obstacle, "work", new AuditSettings(2, 4 << 20));
-    AuditWriter writer = new AuditWriter(roomy, "n1", () -> Instant.EPOCH, false);
+    AuditWriter writer = new AuditWriter(roomy, "n1", () -> Instant.EPOCH, Optional.of(sync -> {}));
     AuditEvent event = deletion("/a".repeat(2_000));
     for (int i = 0; i < 300; i++) {
       writer.write(event);
