@@ -1,8 +1,5 @@
 package dev.troupe.app.audit;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.audit.Action;
@@ -17,7 +14,10 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -34,6 +34,7 @@ public final class AuditLog implements Extension {
 
   /** A flood of refused logins must not keep the disk busy with syncs. */
   private static final long SYNC_MILLIS = 100;
+
   private static final String DROPPED =
       "has dropped the lines of %s-* before %s; troupe.node.audit.files keeps more";
 

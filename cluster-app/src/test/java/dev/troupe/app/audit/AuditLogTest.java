@@ -1,6 +1,5 @@
 package dev.troupe.app.audit;
 
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -37,7 +37,8 @@ class AuditLogTest {
   }
 
   private AuditWriter writer(String node, String kind) {
-    return new AuditWriter(files(node, kind), node, () -> Instant.ofEpochMilli(++millis), Optional.of(sync -> {}));
+    return new AuditWriter(
+        files(node, kind), node, () -> Instant.ofEpochMilli(++millis), Optional.of(sync -> {}));
   }
 
   private static AuditEvent deletion(String path) {
