@@ -102,6 +102,7 @@ class LostDiskSoak {
       assertThat(cluster.up().expect(0).err()).contains("n1 had the pinned masters");
       cluster.run("gfs", "cat", "/old").expect(1);
       cluster.run("gfs", "put", text, "/new").expect(0);
+      assertThat(cluster.execute("status").expect(3).out()).contains("has never had");
       cluster.await("both chunks", status -> replicas(status).equals(List.of(1, 2, 2)));
       cluster.run("gfs", "rm", "/new").expect(0);
       cluster.await(

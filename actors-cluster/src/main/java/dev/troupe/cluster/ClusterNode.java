@@ -5,6 +5,7 @@ import dev.troupe.cluster.voters.DataHolders;
 import dev.troupe.cluster.voters.VoterGroups;
 import dev.troupe.cluster.voters.Voters;
 import dev.troupe.journal.DiskJobs;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -319,6 +320,7 @@ public final class ClusterNode implements Extension {
   }
 
   private Masters mastersOnVoters() {
+    KeptSettings.require(system.settings().config(), "troupe.masters.journal-plugin");
     return Masters.replicated(
         this, settings.isVoter() ? Optional.of(group.get()) : Optional.empty());
   }

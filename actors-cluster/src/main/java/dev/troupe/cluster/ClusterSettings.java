@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.migration.EarlierFolder;
 import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.raft.settings.ApplicationSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,6 +100,7 @@ public record ClusterSettings(
     Path data = Path.of(config.getString(SECTION + "data")).toAbsolutePath();
     Path own = data.resolve(FOLDER);
     lockUntilEnd(system, own);
+    requireJournal(config, data, KeptSettings.in(own));
     Optional<NodeIdentity> kept = NodeIdentity.read(own);
     SortedMap<String, String> voters = named(system);
     if (voters.isEmpty()) {
@@ -127,6 +129,20 @@ public record ClusterSettings(
     located.replace(name, self);
     return new ClusterSettings(name, data, located, config.getBoolean(JOINS), known)
         .withLateMember(system);
+  }
+
+  /**
+   * The journal may move, also with the node's folder, but an empty one must not take its place.
+   */
+  private static void requireJournal(Config config, Path data, KeptSettings kept) {
+    String key = "troupe.journal.dir";
+    Path journal = Path.of(config.getString(key)).toAbsolutePath();
+    String place = (journal.startsWith(data) ? data.relativize(journal) : journal).toString();
+    if (KeptSettings.of(config).isEmpty()) {
+      kept.require(key, place);
+    } else {
+      kept.replace(key, place);
+    }
   }
 
   /** The voters that the cluster has decided on, as far as the folder knows. */

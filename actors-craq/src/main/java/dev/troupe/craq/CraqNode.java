@@ -7,6 +7,7 @@ import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Draining;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.NodeClock;
@@ -48,6 +49,7 @@ public final class CraqNode implements Extension {
   private CraqNode(ActorSystem<?> system) {
     CraqSettings settings = CraqSettings.of(system.settings().config());
     ClusterNode node = ClusterNode.get(system);
+    KeptSettings.require(system.settings().config(), "troupe.craq.journal-plugin");
     Directory directory = node.directory();
     Masters masters = node.masters();
     DispatcherSelector members = DispatcherSelector.fromConfig(CraqSettings.DISPATCHER);

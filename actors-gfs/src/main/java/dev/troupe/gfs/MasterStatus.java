@@ -22,6 +22,8 @@ import org.apache.pekko.annotation.InternalApi;
  * @param awaitsReports whether it is too early to say that no chunk is lost
  * @param retiring chunkservers that hand over their chunks or have done so, by name
  * @param full whether the master refuses further names or chunks
+ * @param unknownReplicas kept on the chunkservers, of chunks that the master's journal has never
+ *     had
  */
 public record MasterStatus(
     boolean active,
@@ -37,7 +39,8 @@ public record MasterStatus(
     List<String> lostFiles,
     boolean awaitsReports,
     List<Retirement> retiring,
-    boolean full) {
+    boolean full,
+    int unknownReplicas) {
 
   /**
    * One chunkserver.
@@ -50,7 +53,8 @@ public record MasterStatus(
 
   /** Before the master has read its operation log. */
   public static final MasterStatus RECOVERING =
-      new MasterStatus(false, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, List.of(), true, List.of(), false);
+      new MasterStatus(
+          false, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, List.of(), true, List.of(), false, 0);
 
   @InternalApi
   public MasterStatus recovering() {
@@ -77,6 +81,7 @@ public record MasterStatus(
         lostFiles,
         awaitsReports,
         retiring,
-        full);
+        full,
+        unknownReplicas);
   }
 }

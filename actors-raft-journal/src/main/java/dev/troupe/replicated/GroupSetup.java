@@ -1,5 +1,6 @@
 package dev.troupe.replicated;
 
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
@@ -51,6 +52,8 @@ public record GroupSetup(
 
   private static GroupSpec spec(ActorSystem<?> system, ReplicatedSettings settings, String self) {
     TroupeJournal.get(system); // a damaged or locked folder ends the start with its message
+    KeptSettings.of(system.settings().config())
+        .require("troupe.replicated.group", settings.group());
     GroupSpec spec = new GroupSpec(settings.group(), self, settings.members(), RocksMachine::new);
     return spec.withJoins(settings.joins()).withDiskMachine();
   }

@@ -18,6 +18,9 @@ final class Candidate extends Role {
   /** A set, so that a doubled message elects nobody. */
   private final SortedSet<String> votes = new TreeSet<>();
 
+  /** Also those whose storage the log does not know. */
+  private final SortedSet<String> granted = new TreeSet<>();
+
   Candidate(Member me) {
     this(me, false);
   }
@@ -60,11 +63,15 @@ final class Candidate extends Role {
   @Override
   protected Behavior<Command> onVoteReply(VoteReply reply, boolean counts) {
     boolean ours = !reply.preVote() && reply.granted() && reply.term() == me.state().term();
-    if (!ours || !counts) {
+    if (!ours) {
       return super.onVoteReply(reply, counts);
     }
-    votes.add(reply.from());
-    return me.configuration().isQuorum(votes::contains) ? new Leader(me) : this;
+    granted.add(reply.from());
+    if (counts) {
+      votes.add(reply.from());
+    }
+    boolean wins = me.configuration().isQuorum(votes::contains) && me.founding().mayLead(granted);
+    return wins ? new Leader(me) : this;
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.Collection;
  * @param timeMillis log time: the leader's clock, never less than the stamp of the entry before
  * @param kind what applying it means
  * @param session the client session it belongs to (§8), 0 for none
- * @param sequence its number within the session
+ * @param sequence its number within the session, or else a {@link #groupId}
  * @param acknowledged the client has the replies up to this sequence number
  * @param command the command for the state machine, or what else the kind says: the name for {@link
  *     Kind#OPEN_SESSION}, a {@link Configuration}
@@ -66,6 +66,15 @@ record Entry(
 
   static Entry configuration(long term, long timeMillis, Configuration configuration) {
     return new Entry(term, timeMillis, Kind.CONFIGURATION, 0, 0, 0, configuration.bytes());
+  }
+
+  /** The id that a leader proposes for its group ({@link GroupIdRules}). */
+  long groupId() {
+    return kind == Kind.NO_OP || kind == Kind.CONFIGURATION ? sequence : GroupIdRules.NONE;
+  }
+
+  Entry withGroupId(long id) {
+    return new Entry(term, timeMillis, kind, session, id, acknowledged, command);
   }
 
   boolean hasOutcomes() {

@@ -21,7 +21,7 @@ final class Envelopes {
   static final int MOST_BYTES = 48 << 10;
 
   /** A message's numbers, at most. */
-  private static final int FIELDS = 96;
+  private static final int FIELDS = 108;
 
   private static final class Open {
     final List<Beat> beats = new ArrayList<>(List.of(Bundle.URGENT));
@@ -55,7 +55,9 @@ final class Envelopes {
 
   private static long bytes(Send send) {
     long entries =
-        send.message() instanceof RaftMessage.AppendEntries append ? append.entries().bytes() : 0;
+        send.message().plain() instanceof RaftMessage.AppendEntries append
+            ? append.entries().bytes()
+            : 0;
     return FIELDS + send.group().length() + send.message().from().length() + entries;
   }
 }

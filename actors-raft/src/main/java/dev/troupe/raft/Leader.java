@@ -63,7 +63,8 @@ final class Leader extends Role {
     me.catchUp().aimAt(firstIndex);
     me.announce(name(), leader());
     SessionLimits limits = SessionLimits.of(me.settings().sessions());
-    append(Entries.of(List.of(Entry.noOp(term, me.stamp(), limits)))); // §8
+    Entry noOp = Entry.noOp(term, me.stamp(), limits); // §8
+    append(Entries.of(List.of(noOp.withGroupId(me.groupId().propose()))));
     if (me.state().configurationIndex() == 0) {
       appendConfiguration(me.configuration()); // from now on the log says who is in the group
     }
@@ -238,9 +239,9 @@ final class Leader extends Role {
   private void appendConfiguration(Configuration configuration) {
     appendBatch(); // its waiters know their places
     long term = me.state().term();
-    me.record(
-        new EntriesAppended(
-            me.log().lastIndex(), List.of(Entry.configuration(term, me.stamp(), configuration))));
+    Entry entry =
+        Entry.configuration(term, me.stamp(), configuration).withGroupId(me.groupId().propose());
+    me.record(new EntriesAppended(me.log().lastIndex(), List.of(entry)));
     me.context().getLog().info("{} appends {}", me.self(), configuration);
     replicator.useConfiguration();
     replicator.replicate();

@@ -40,6 +40,8 @@ final class Member {
   private final ElectionTimeouts electionTimeouts;
   private final Compaction compaction;
   private final StorageIdentity identity = new StorageIdentity(this);
+  private final GroupIdentity groupId = new GroupIdentity(this);
+  private final Founding founding;
   private final Divergence divergence = new Divergence(this);
   private final CatchUp catchUp = new CatchUp(this);
   private final FinalSnapshot finalSnapshot = new FinalSnapshot(this);
@@ -76,6 +78,7 @@ final class Member {
     this.timers = timers;
     this.life = life;
     this.state = state;
+    this.founding = new Founding(this);
     this.frames = new TakenFrames(setup.self(), state);
     this.desk = new AdminDesk(this);
     this.succession = new Succession(this);
@@ -166,6 +169,14 @@ final class Member {
     return identity;
   }
 
+  GroupIdentity groupId() {
+    return groupId;
+  }
+
+  Founding founding() {
+    return founding;
+  }
+
   /** Sends to all who have a say, but to itself. */
   void sendToVoters(RaftMessage message) {
     for (String voter : configuration.allVoters()) {
@@ -178,6 +189,7 @@ final class Member {
   /** Takes the first voters after its start, unless it has met an older group meanwhile. */
   void found(Configuration first) {
     if (state.storage() == StorageIds.ORIGINAL) {
+      founding.vouch();
       state.begin(first);
       useConfiguration();
     }
@@ -418,7 +430,8 @@ final class Member {
         new RaftStatus.OnDisk(durableIndex(), log().bytes(), state.snapshot().size()),
         new RaftStatus.Elections(electionsBegun, electionsWon),
         leading,
-        catchUp.progress(leader.isPresent()));
+        catchUp.progress(leader.isPresent()),
+        leader.isPresent() ? Optional.empty() : groupId.obstacle().or(founding::obstacle));
   }
 
   // ---- committed entries
@@ -434,6 +447,7 @@ final class Member {
       long first = handedToApplier + 1;
       handedToApplier += entries.size();
       backlog.handed(handedToApplier, entries.bytes());
+      groupId.onCommitted(entries);
       setup.observer().committed(self(), first, entries);
       applier.tell(new RaftApplier.Apply(first, entries, proposals.take(first, handedToApplier)));
     }

@@ -26,7 +26,16 @@ public final class MemberControl {
     this.network = network;
   }
 
-  /** Gives a joining member the group's first voters. One that knows any ignores it. */
+  /** Lets the member's status say why the host does not {@link #found} the group yet. */
+  public void explain(String obstacle) {
+    Role.Task task = role -> role.me.founding().explain(obstacle);
+    member.tell(task);
+  }
+
+  /**
+   * Gives a joining member the group's first voters, of which the caller knows that none has a log.
+   * A member that knows any voters ignores it.
+   */
   public void found(Map<String, String> voters) {
     member.tell(new Found(Configuration.of(voters)));
   }

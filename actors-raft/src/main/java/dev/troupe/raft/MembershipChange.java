@@ -79,10 +79,13 @@ final class MembershipChange {
     }
   }
 
-  /** One step towards taking in the storages that have caught up; to be called now and then. */
+  /**
+   * One step towards taking in the storages that have caught up; to be called now and then. Its
+   * entry also brings an id to a group that lacks one.
+   */
   void admitStorages() {
     Map<String, Long> waiting = replicator.waitingStorages();
-    if (!waiting.isEmpty() && isCommitted()) {
+    if ((!waiting.isEmpty() || me.groupId().isLacking()) && isCommitted()) {
       append.accept(StorageRules.admit(me.state(), waiting));
     }
   }

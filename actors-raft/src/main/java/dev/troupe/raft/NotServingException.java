@@ -27,6 +27,9 @@ public final class NotServingException extends RuntimeException {
     if (failure == CallFailure.BUSY) {
       return "too many calls are waiting";
     }
+    if (status.obstacle().isPresent()) {
+      return status.obstacle().get();
+    }
     Map<String, String> voters = status.configuration().voters();
     if (voters.isEmpty()) {
       return "the member has not read its disk yet, or waits to be added to the group";

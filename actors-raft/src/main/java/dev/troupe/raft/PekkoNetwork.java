@@ -246,6 +246,16 @@ final class PekkoNetwork implements RaftNetwork {
     return running.getOrDefault(node, true);
   }
 
+  @Override
+  public boolean hasGroupIds() {
+    return version.current() >= 7;
+  }
+
+  @Override
+  public void onForeignFolder(String why) {
+    version.endIfHosted(why);
+  }
+
   String memberName() {
     return memberName(group);
   }
@@ -278,7 +288,7 @@ final class PekkoNetwork implements RaftNetwork {
     if (hub.isOn()
         && address != null
         && message instanceof RaftMessage ofMember
-        && !(message instanceof RaftMessage.InstallSnapshot)) {
+        && !(ofMember.plain() instanceof RaftMessage.InstallSnapshot)) {
       hub.sendUrgent(address, group, ofMember);
       return true;
     }

@@ -26,6 +26,7 @@ final class PreCandidate extends Role {
     startTimer();
     me.announce(name(), Optional.empty());
     me.clockSync().beforeElection();
+    me.founding().warnIfLong();
     long term = me.state().term() + 1;
     me.sendToVoters(ElectionRules.request(me.self(), me.state(), term, true, false));
     me.context().getSelf().tell(new VoteReply(me.self(), term, true, true)); // may be alone
@@ -59,7 +60,10 @@ final class PreCandidate extends Role {
     }
     boolean couldWin = me.configuration().isQuorum(counted::contains);
     boolean founds = me.log().lastIndex() == 0;
-    return couldWin && (!founds || me.identity().mayFound(granted)) ? new Candidate(me) : this;
+    if (founds) {
+      me.founding().onEmpty(reply.from());
+    }
+    return couldWin && (!founds || me.founding().isAllowed(granted)) ? new Candidate(me) : this;
   }
 
   /**

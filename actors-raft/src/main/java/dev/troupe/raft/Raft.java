@@ -2,6 +2,7 @@ package dev.troupe.raft;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.settings.ApplicationSettings;
 import dev.troupe.raft.version.ClusterVersion;
@@ -127,7 +128,8 @@ public final class Raft implements Extension {
    *
    * @throws IllegalStateException if the group was started already on this node
    * @throws ConfigException if {@value #REF_COMPRESSION} is not off, or {@value #FRAME_SIZE} is too
-   *     small for a command or a part of the log
+   *     small for a command or a part of the log; or if the folder has the group's log under
+   *     another member's name or another journal plugin
    */
   public GroupClient start(GroupSpec spec) {
     GroupClient client = startMember(spec, () -> true).client();
@@ -153,6 +155,7 @@ public final class Raft implements Extension {
   private MovableMember startMember(GroupSpec spec, BooleanSupplier trustsLog) {
     requireRefCompressionOff();
     requireFrames();
+    requireOwnFolder(spec);
     ClientBounds bounds = new ClientBounds(settings.client());
     if (groups.putIfAbsent(spec.group(), new Started(spec.self(), null, null, bounds, null))
         != null) {
@@ -172,6 +175,21 @@ public final class Raft implements Extension {
     GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
     groups.put(spec.group(), new Started(spec.self(), network, member, bounds, calls));
     return new MovableMember(member, client, calls, network::locate);
+  }
+
+  /** A member that joins founds nothing, so it may take the place of one with another name. */
+  private void requireOwnFolder(GroupSpec spec) {
+    if (groups.containsKey(spec.group())) {
+      return;
+    }
+    Config config = system.settings().config();
+    KeptSettings.require(config, "troupe.raft.journal-plugin");
+    String name = "member-of-" + spec.group();
+    if (spec.joins()) {
+      KeptSettings.of(config).replace(name, spec.self());
+    } else {
+      KeptSettings.of(config).require(name, spec.self());
+    }
   }
 
   /**

@@ -12,6 +12,9 @@ sealed interface RaftEvent extends KryoMessage {
   /** The storage was blank when its group had a log already ({@link StorageIds}). */
   record StorageIdDrawn(long storage) implements RaftEvent {}
 
+  /** The group's id is committed ({@link GroupIdRules}). */
+  record GroupIdLearnt(long id) implements RaftEvent {}
+
   /** currentTerm has risen; nobody has this member's vote in it yet. */
   record TermAdvanced(long term) implements RaftEvent {}
 

@@ -74,6 +74,9 @@ public final class RaftKryo implements KryoModule {
     table.add(158, RaftMessage.FromStorage.class);
     table.add(159, RaftMessage.TimeRequest.class);
     table.add(160, RaftMessage.TimeReply.class);
+    table.add(161, RaftEvent.GroupIdLearnt.class);
+    table.add(162, RaftMessage.OfGroup.class);
+    table.add(163, RaftMessage.GroupIs.class);
     table.add(170, RaftMessage.SnapshotNeeded.class);
     table.add(171, ClientMessage.NotServing.class);
     table.add(172, RaftMessage.Leaving.class);

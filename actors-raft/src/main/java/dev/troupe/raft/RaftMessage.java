@@ -20,6 +20,41 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
         || this instanceof VoteReply;
   }
 
+  /** The message without the ids of its group and its storage. */
+  default RaftMessage plain() {
+    return this;
+  }
+
+  /** Any message of a member that knows its group's id ({@link GroupIdRules}). */
+  record OfGroup(long id, RaftMessage message) implements RaftMessage {
+    @Override
+    public String from() {
+      return message.from();
+    }
+
+    @Override
+    public long term() {
+      return message.term();
+    }
+
+    @Override
+    public RaftMessage plain() {
+      return message.plain();
+    }
+  }
+
+  /**
+   * A member with a log says nothing but its group's id, or that it knows none.
+   *
+   * @param answers false if it asks for the receiver's, should that differ
+   */
+  record GroupIs(String from, boolean answers) implements RaftMessage {
+    @Override
+    public long term() {
+      return 0;
+    }
+  }
+
   /** A counted reply of a storage other than its member's {@link StorageIds#ORIGINAL}. */
   record FromStorage(long storage, RaftMessage reply) implements RaftMessage {
     @Override
@@ -30,6 +65,11 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
     @Override
     public long term() {
       return reply.term();
+    }
+
+    @Override
+    public RaftMessage plain() {
+      return reply;
     }
   }
 

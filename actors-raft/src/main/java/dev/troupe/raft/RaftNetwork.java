@@ -87,6 +87,14 @@ public interface RaftNetwork {
     return false;
   }
 
+  /** Whether all nodes understand a group's id, so that a leader may propose one. */
+  default boolean hasGroupIds() {
+    return false;
+  }
+
+  /** The member stops, since its folder is from another founding than those of the others. */
+  default void onForeignFolder(String why) {}
+
   /** Sends to a node's client of the group. */
   void toClient(String node, Object message);
 

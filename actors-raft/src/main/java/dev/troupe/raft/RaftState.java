@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.kryo.Defaults;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ final class RaftState {
   private long term;
   private String votedFor;
   private long storage = StorageIds.ORIGINAL;
+  private long groupId = GroupIdRules.NONE;
   private boolean blank = true;
   private SnapshotMeta snapshot = SnapshotMeta.NONE;
   private final RaftLog log = new RaftLog();
@@ -33,6 +35,10 @@ final class RaftState {
   /** The id of the storage that holds this state. */
   long storage() {
     return storage;
+  }
+
+  long groupId() {
+    return groupId;
   }
 
   /** It has no id, no log and has never voted: it may still be among the group's founders. */
@@ -110,6 +116,9 @@ final class RaftState {
     } else if (event instanceof RaftEvent.StorageIdDrawn drawn) {
       check(blank, "an id for a storage that is in use");
       storage = drawn.storage();
+    } else if (event instanceof RaftEvent.GroupIdLearnt learnt) {
+      check(groupId == GroupIdRules.NONE || log.lastIndex() == 0, "a second id for a log");
+      groupId = learnt.id();
     }
     blank &= event instanceof RaftEvent.TermAdvanced;
   }
@@ -175,18 +184,29 @@ final class RaftState {
         log.baseTime(),
         log.slice(log.baseIndex() + 1, Long.MAX_VALUE),
         configurations.at(log.baseIndex()),
-        storage);
+        storage,
+        groupId);
   }
 
   /** Term and vote alone, on a storage with this id. */
   Saved erased(long id) {
     return new Saved(
-        term, votedFor(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE, id);
+        term,
+        votedFor(),
+        SnapshotMeta.NONE,
+        0,
+        0,
+        0,
+        Entries.NONE,
+        Configuration.NONE,
+        id,
+        GroupIdRules.NONE);
   }
 
   static RaftState restore(Saved saved) {
     RaftState state = new RaftState();
     state.storage = saved.storage();
+    state.groupId = saved.groupId();
     state.blank = false;
     state.term = saved.term();
     state.votedFor = saved.votedFor().orElse(null);
@@ -205,6 +225,7 @@ final class RaftState {
   }
 
   /** What {@link #saved} writes. */
+  @Growing
   record Saved(
       long term,
       Optional<String> votedFor,
@@ -214,7 +235,8 @@ final class RaftState {
       long baseTime,
       Entries entries,
       Configuration baseConfiguration,
-      long storage)
+      long storage,
+      long groupId)
       implements KryoMessage {
 
     /** Before there were configurations in logs. */
@@ -229,7 +251,8 @@ final class RaftState {
           0,
           Entries.NONE,
           Configuration.NONE,
-          StorageIds.ORIGINAL);
+          StorageIds.ORIGINAL,
+          GroupIdRules.NONE);
     }
   }
 }

@@ -23,6 +23,8 @@ import org.apache.pekko.annotation.InternalApi;
  * @param elections those that it has stood in
  * @param leading what it knows as a leader; empty in all other roles
  * @param loading present after its start, until it has applied what was committed by then
+ * @param obstacle why it knows no leader, if it waits for the group's first members, or if others
+ *     have folders from another founding of the group
  */
 public record RaftStatus(
     String group,
@@ -38,9 +40,10 @@ public record RaftStatus(
     OnDisk disk,
     Elections elections,
     Optional<Leading> leading,
-    Optional<Loading> loading) {
+    Optional<Loading> loading,
+    Optional<String> obstacle) {
 
-  /** Of a member that is not loading. */
+  /** Of a member that is not loading, and has no obstacle. */
   public RaftStatus(
       String group,
       String member,
@@ -69,6 +72,7 @@ public record RaftStatus(
         disk,
         elections,
         leading,
+        Optional.empty(),
         Optional.empty());
   }
 

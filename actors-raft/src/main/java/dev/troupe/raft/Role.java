@@ -104,10 +104,51 @@ abstract class Role extends AbstractBehavior<Command> {
   }
 
   private Behavior<Command> onMemberMessage(RaftMessage message) {
-    Role role = me.identity().drawIfLate(message) ? stepDown(me.state().term(), leader()) : this;
+    return message instanceof RaftMessage.OfGroup signed
+        ? onMemberMessage(signed.message(), signed.id())
+        : onMemberMessage(message, GroupIdRules.NONE);
+  }
+
+  private Behavior<Command> onMemberMessage(RaftMessage message, long groupId) {
+    GroupIdRules.Verdict verdict = GroupIdRules.onMessage(me.state(), groupId, message.plain());
+    Role role = this;
+    switch (verdict) {
+      case FOREIGN -> {
+        me.groupId().onForeign(message);
+        return !hearsLeader() && me.groupId().isOutnumbered() ? stopAsForeign() : this;
+      }
+      case TELL -> {
+        me.groupId().tell(message);
+        return this;
+      }
+      case UNPROVEN -> {
+        boolean followsAnother = hearsLeader() && !leader().equals(Optional.of(message.from()));
+        if (followsAnother || !me.groupId().isLacking()) {
+          return this;
+        }
+      }
+      case START_OVER -> {
+        role = stepDown(me.state().term(), Optional.empty());
+        me.record(new RaftEvent.EntriesAppended(0, Entries.NONE));
+      }
+      case TAKE, ADOPT ->
+          role = me.identity().drawIfLate(message) ? stepDown(me.state().term(), leader()) : this;
+    }
+    if (verdict != GroupIdRules.Verdict.TAKE) {
+      me.groupId().adopt(groupId);
+    }
+    me.groupId().onOwn(message.from());
     return message instanceof RaftMessage.FromStorage signed
         ? role.dispatch(signed.reply(), signed.storage())
         : role.dispatch(message, StorageIds.ORIGINAL);
+  }
+
+  private Behavior<Command> stopAsForeign() {
+    leave();
+    var why = new StopsForGood.OtherFounding(me.setup(), me.groupId().obstacle().orElseThrow());
+    getContext().getLog().error("{}", why.getMessage());
+    me.setup().network().onForeignFolder(why.getMessage());
+    return stopForGood(why);
   }
 
   /** What members say to each other, the most frequent first. */
@@ -229,7 +270,7 @@ abstract class Role extends AbstractBehavior<Command> {
    * leader's next message, and all that waits for the disk, does not.
    */
   private Behavior<Command> onBundled(HeartbeatHub.Bundled bundled) {
-    me.answeringBundled(bundled.message() instanceof AppendEntries);
+    me.answeringBundled(bundled.message().plain() instanceof AppendEntries);
     try {
       return onMemberMessage(bundled.message());
     } finally {

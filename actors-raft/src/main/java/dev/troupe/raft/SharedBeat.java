@@ -90,7 +90,7 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
     byPeer
         .computeIfAbsent(carry.peer(), none -> new LinkedHashMap<>())
         .put(carry.group(), new Beat(carry.group(), carry.message()));
-    if (carry.message() instanceof RaftMessage.AppendEntries) {
+    if (carry.message().plain() instanceof RaftMessage.AppendEntries) {
       scheduleFlush();
     }
     return keepBeating();

@@ -41,6 +41,15 @@ abstract sealed class StopsForGood extends RuntimeException {
     }
   }
 
+  /** Too many voters have another group id for this member's group ever to elect a leader. */
+  static final class OtherFounding extends StopsForGood {
+    private static final long serialVersionUID = 1L;
+
+    OtherFounding(RaftSetup setup, String why) {
+      super(setup, why, null);
+    }
+  }
+
   /** No state machine could be made: neither could it the next time. */
   static final class NoStateMachine extends StopsForGood {
     private static final long serialVersionUID = 1L;

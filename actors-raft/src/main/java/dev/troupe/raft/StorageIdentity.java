@@ -1,21 +1,10 @@
 package dev.troupe.raft;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.Set;
-
 /** A member's own storage as its group knows it, and whose replies count ({@link StorageIds}). */
 final class StorageIdentity {
 
   private final Member me;
   private boolean known = true;
-
-  /** When a majority first agreed to found the group. */
-  private OptionalLong foundingSince = OptionalLong.empty();
-
-  /** A voter that is just starting needs no warning. */
-  private Duration warnAfter = Duration.ofSeconds(15);
 
   StorageIdentity(Member me) {
     this.me = me;
@@ -79,54 +68,13 @@ final class StorageIdentity {
     }
   }
 
-  /** A reply names the storage that gives it. */
+  /** A reply names the storage that gives it, and each message its group. */
   RaftMessage signed(RaftMessage message) {
     long storage = me.state().storage();
-    return storage != StorageIds.ORIGINAL && message.isCounted()
-        ? new RaftMessage.FromStorage(storage, message)
-        : message;
-  }
-
-  /**
-   * Whether a majority without a log may found the group now. It waits for the other voters first:
-   * one of them may have a log, and then the majority has lost its disks. A voter that runs and
-   * does not agree may have a group that does not know this member.
-   *
-   * @param agreeing those that have granted a pre-vote, and so have no log either
-   */
-  boolean mayFound(Set<String> agreeing) {
-    if (agreeing.containsAll(me.configuration().allVoters())) {
-      return true;
-    }
-    if (foundingSince.isEmpty()) {
-      foundingSince = OptionalLong.of(me.now());
-    }
-    List<String> running =
-        me.configuration().allVoters().stream()
-            .filter(voter -> !agreeing.contains(voter) && me.setup().network().mayRunMember(voter))
-            .toList();
-    Duration waited = Duration.ofNanos(me.now() - foundingSince.getAsLong());
-    if (waited.compareTo(me.settings().membership().foundingWait()) < 0) {
-      return false;
-    } else if (!running.isEmpty()) {
-      if (waited.compareTo(warnAfter) > 0) {
-        warnAfter = waited.multipliedBy(2);
-        me.context()
-            .getLog()
-            .warn(
-                "{} founds no group {} while {} may run it; if so, add this member there",
-                me.self(),
-                me.setup().group(),
-                running);
-      }
-      return false;
-    }
-    me.context()
-        .getLog()
-        .warn(
-            "{} have no log and found group {} as a new one, without an answer of its other members",
-            agreeing,
-            me.setup().group());
-    return true;
+    return me.groupId()
+        .signed(
+            storage != StorageIds.ORIGINAL && message.isCounted()
+                ? new RaftMessage.FromStorage(storage, message)
+                : message);
   }
 }

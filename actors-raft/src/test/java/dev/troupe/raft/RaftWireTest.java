@@ -103,16 +103,39 @@ class RaftWireTest {
     samples.put(
         "saved",
         new RaftState.Saved(
-            7, Optional.of("n1"), snapshot, 65, 5, 99, Entries.of(entries), Configuration.NONE, 0));
+            7,
+            Optional.of("n1"),
+            snapshot,
+            65,
+            5,
+            99,
+            Entries.of(entries),
+            Configuration.NONE,
+            0,
+            0));
     samples.put(
         "saved-with-storage",
         new RaftState.Saved(
-            7, Optional.empty(), snapshot, 65, 5, 99, Entries.NONE, Configuration.NONE, 4711));
+            7, Optional.empty(), snapshot, 65, 5, 99, Entries.NONE, Configuration.NONE, 4711, 0));
+    samples.put(
+        "saved-with-group-id",
+        new RaftState.Saved(
+            7, Optional.empty(), snapshot, 65, 5, 99, Entries.NONE, Configuration.NONE, 4711, -42));
+    samples.put("group-id-learnt", new RaftEvent.GroupIdLearnt(42));
     samples.put("storage-id-drawn", new RaftEvent.StorageIdDrawn(4711));
     samples.put(
         "saved-without-vote",
         new RaftState.Saved(
-            7, Optional.empty(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE, 0));
+            7,
+            Optional.empty(),
+            SnapshotMeta.NONE,
+            0,
+            0,
+            0,
+            Entries.NONE,
+            Configuration.NONE,
+            0,
+            0));
   }
 
   private static void addMessages(
@@ -125,6 +148,8 @@ class RaftWireTest {
     samples.put(
         "from-storage",
         new RaftMessage.FromStorage(4711, new RaftMessage.AppendAccepted("n2", 7, 71, 3)));
+    samples.put("group-is", new RaftMessage.GroupIs("n2", true));
+    samples.put("of-group", new RaftMessage.OfGroup(42, new RaftMessage.TimeoutNow("n1", 7)));
     samples.put("time-request", new RaftMessage.TimeRequest("n2", 7, 5));
     samples.put("time-reply", new RaftMessage.TimeReply("n1", 7, 5, 99));
     samples.put("snapshot-needed", new RaftMessage.SnapshotNeeded("n2", 7, 70, true));

@@ -9,6 +9,8 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.testing.Await;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -97,15 +99,37 @@ class GrowthTest {
   }
 
   @Test
-  @Tag("soak")
-  void aMajorityOfEqualSeedsFoundsTheStore() {
+  void emptyFoldersWaitForAllSeedsAndAnOldFolderEndsItsMember() throws IOException {
     try (Application shop = new Application(folder)) {
+      "ABC".chars().forEach(member -> shop.start((char) member, "ABC"));
+      shop.redis('B', it -> it.set("seat", "ada"));
+      assertSeat(shop, 'C', "ada");
+      "ABC".chars().forEach(member -> shop.stop((char) member));
+      for (char member : List.of('A', 'B', 'C')) {
+        Files.move(folder.resolve(shop.name(member)), folder.resolve("old-" + member));
+      }
+
       shop.start('A', "ABC");
       shop.start('B', "ABC");
-      shop.redis('B', it -> it.set("seat", "ada"));
-      assertThat(ClusterVersion.get(shop.system('B')).current())
-          .isEqualTo(ClusterVersion.OF_PROGRAM);
-      assertThat(StoreNode.get(shop.system('B')).members().voters()).hasSize(3);
+      Await.asserted(
+          LIMIT,
+          () ->
+              assertThat(Raft.get(shop.system('B')).status(LIMIT).toCompletableFuture().join())
+                  .anyMatch(
+                      it ->
+                          it.obstacle().orElse("").contains("[" + shop.name('C') + "] have not")));
+      shop.start('C', "ABC");
+      shop.redis('B', it -> it.set("seat", "bob"));
+
+      shop.stop('C');
+      Files.move(folder.resolve(shop.name('C')), folder.resolve("new-C"));
+      Files.move(folder.resolve("old-C"), folder.resolve(shop.name('C')));
+      shop.startIdle('C', "ABC");
+      ClusterVersion version = ClusterVersion.get(shop.system('C'));
+      StoreNode.get(shop.system('C'));
+      assertThat(shop.system('C').getWhenTerminated()).succeedsWithin(LIMIT);
+      assertThat(version.whyEnded().orElseThrow()).contains("different foundings");
+      assertSeat(shop, 'A', "bob");
     }
   }
 
@@ -118,10 +142,14 @@ class GrowthTest {
 
   @Test
   @Tag("soak")
-  void aMajorityOfNamedVotersFoundsTheStoreWithoutACluster() {
+  void aMajorityOfNamedVotersMayBeToldToFoundTheStoreWithoutACluster() {
     try (Application shop = new Application(folder)) {
       for (char member : List.of('B', 'C')) {
-        shop.startIdle(member, "ABC", named(shop, "troupe.cluster.voters", "ABC"));
+        shop.startIdle(
+            member,
+            "ABC",
+            named(shop, "troupe.cluster.voters", "ABC"),
+            "troupe.raft.membership.founding-wait = 3 s");
         StoreNode.get(shop.system(member));
       }
       shop.redis('B', it -> it.set("seat", "ada"));

@@ -8,6 +8,7 @@ import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Draining;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
@@ -85,6 +86,7 @@ public final class VolumeNode {
   /** Starts them on a member of a Pekko cluster; once. */
   public static VolumeNode start(ActorSystem<?> system) {
     VolumeSettings settings = VolumeSettings.of(system.settings().config());
+    KeptSettings.require(system.settings().config(), "troupe.aurora.journal-plugin");
     ClusterNode node = ClusterNode.get(system);
     List<String> manager = standBy(system);
     VolumeRoom room = new VolumeRoom(node, ROLE, settings);

@@ -2,21 +2,24 @@ package dev.troupe.cluster.voters;
 
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Stage;
+import dev.troupe.raft.Configuration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Decides whether a member without a log may found its group, as pure functions.
  *
  * @param seeds if all of them answer, the node knows its cluster before it has joined
- * @param named the settings name the first voters, so a majority of them needs no seed that is down
+ * @param named the settings name the first voters, so they need no other seed that is down
+ * @param byMajority the settings let a majority of empty folders do without the other voters
  */
-record FoundingRules(Set<String> seeds, boolean named) {
+record FoundingRules(Set<String> seeds, boolean named, boolean byMajority) {
 
   /**
    * The outcome of a survey.
@@ -132,7 +135,7 @@ record FoundingRules(Set<String> seeds, boolean named) {
         : Optional.of("a change of the voters has reached only some groups");
   }
 
-  private static Optional<String> ofFounders(
+  private Optional<String> ofFounders(
       String group, KnownVoters view, Survey survey, Set<String> plain) {
     SortedMap<String, String> founders = founders(group, view, survey);
     Report own = survey.own();
@@ -145,9 +148,20 @@ record FoundingRules(Set<String> seeds, boolean named) {
     boolean unopened =
         missing.values().stream()
             .anyMatch(it -> survey.bystanders().contains(it) && !plain.contains(it));
-    int dispensable = unopened || view.groups().contains(group) ? 0 : (founders.size() - 1) / 2;
+    boolean away =
+        missing.values().stream().anyMatch(it -> !survey.hasReport(it) && !plain.contains(it));
+    boolean mayHaveExisted =
+        view.groups().contains(group) || (away && !byMajority && !remember(founders, survey));
+    int dispensable = unopened || mayHaveExisted ? 0 : (founders.size() - 1) / 2;
     return missing.size() > dispensable
         ? Optional.of("the voters " + missing.keySet() + " have not started it")
         : Optional.empty();
+  }
+
+  /** A majority of the voters that has logs of other groups would have heard of this one. */
+  private static boolean remember(SortedMap<String, String> voters, Survey survey) {
+    Predicate<Report> hasLog =
+        node -> node.groups().keySet().stream().anyMatch(it -> node.has(it, Stage.LOGGED));
+    return Configuration.of(voters).isQuorum(it -> survey.named(it).filter(hasLog).isPresent());
   }
 }

@@ -74,7 +74,12 @@ final class VoterWatch {
     this.rules =
         new FoundingRules(
             Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes")),
-            ClusterSettings.namesVoters(system));
+            ClusterSettings.namesVoters(system),
+            !system
+                .settings()
+                .config()
+                .getString("troupe.raft.membership.founding-wait")
+                .equals("forever"));
     this.claim = new VoterClaim(system, settings, keep);
     this.known = settings.known();
   }
@@ -189,7 +194,7 @@ final class VoterWatch {
     FoundingRules.Decision decision = decide(survey, plain);
     List<String> empty = survey.own().emptyGroups();
     waiting.keySet().retainAll(empty);
-    decision.obstacles().forEach(this::warnIfLong);
+    decision.obstacles().forEach(this::explain);
     onChange(before);
     decision.founded().forEach((group, voters) -> Raft.get(system).control(group).found(voters));
     groups.connect(known, survey);
@@ -236,7 +241,8 @@ final class VoterWatch {
     }
   }
 
-  private void warnIfLong(String group, String why) {
+  private void explain(String group, String why) {
+    Raft.get(system).control(group).explain(why);
     long now = System.nanoTime();
     if (now - waiting.getOrDefault(group, now) > WARN_AFTER.toNanos()) {
       waiting.put(group, now);

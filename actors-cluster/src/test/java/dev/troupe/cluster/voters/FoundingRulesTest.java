@@ -44,7 +44,7 @@ class FoundingRulesTest {
   private static String obstacle(String bystanders, String rivals, Report... nodes) {
     Survey survey =
         new Survey(nodes[0], List.of(nodes), names(bystanders), Set.of(), Set.of(), Set.of());
-    return new FoundingRules(names("ABC"), false)
+    return new FoundingRules(names("ABC"), false, false)
         .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, names(rivals), Set.of())
         .orElse("");
   }
@@ -52,7 +52,7 @@ class FoundingRulesTest {
   private static String withPlain(String seeds, String plain, Report... nodes) {
     Survey survey =
         new Survey(nodes[0], List.of(nodes), names(plain), Set.of(), Set.of(), Set.of());
-    return new FoundingRules(names(seeds), seeds.isEmpty())
+    return new FoundingRules(names(seeds), seeds.isEmpty(), false)
         .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, Set.of(), names(plain))
         .orElse("");
   }
@@ -63,7 +63,7 @@ class FoundingRulesTest {
     Report c = blank("C", "");
     assertThat(withPlain("", "", node("A", known(0, "A"), "", Stage.EMPTY))).isEmpty();
     assertThat(withPlain("", "", b, c, blank("A", ""))).isEmpty();
-    assertThat(withPlain("", "", b, c)).isEmpty();
+    assertThat(withPlain("", "", b, c)).contains("[A] have not started");
     assertThat(withPlain("", "", b)).contains("[A, C] have not started");
     assertThat(withPlain("", "", b, c, node("A", known(1, "A"), "A", Stage.LOGGED)))
         .contains("A may have its log");
@@ -79,10 +79,11 @@ class FoundingRulesTest {
   }
 
   @Test
-  void allSeedsFoundBeforeTheyHaveJoinedAndAMajorityAfterwards() {
+  void emptyFoldersWaitForAllSeeds() {
     assertThat(obstacle("", "", blank("A", ""), blank("B", ""), blank("C", ""))).isEmpty();
     assertThat(obstacle("", "", blank("A", ""), blank("B", ""))).contains("not joined");
-    assertThat(obstacle("", "", blank("A", "AB"), blank("B", "AB"))).isEmpty();
+    assertThat(obstacle("", "", blank("A", "AB"), blank("B", "AB")))
+        .contains("[C] have not started");
     assertThat(obstacle("", "", blank("A", "A"))).contains("[B, C] have not started");
   }
 
@@ -102,7 +103,21 @@ class FoundingRulesTest {
 
   @Test
   void aMemberWithoutTroupeAndWithoutAVoteHoldsNobodyUp() {
-    assertThat(obstacle("W", "", blank("A", "ABW"), blank("B", "ABW"))).isEmpty();
+    assertThat(obstacle("W", "", blank("A", "ABCW"), blank("B", "ABCW"), blank("C", "ABCW")))
+        .isEmpty();
+  }
+
+  @Test
+  void aLaterGroupNeedsOnlyAMajorityThatHasKeptItsFolders() {
+    assertThat(obstacle("", "", established("A"), established("B"))).isEmpty();
+    assertThat(obstacle("", "", established("A"), blank("B", "AB")))
+        .contains("[C] have not started");
+  }
+
+  private static Report established(String name) {
+    Map<String, GroupReport> groups = new TreeMap<>(blank(name, "").groups());
+    groups.put("old", new GroupReport(Stage.LOGGED, 0, Configuration.NONE, false));
+    return new Report(name, name, true, known(1, "ABC", "old"), names("AB"), groups);
   }
 
   @Test

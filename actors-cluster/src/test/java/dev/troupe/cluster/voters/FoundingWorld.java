@@ -95,7 +95,7 @@ final class FoundingWorld {
 
     Node(String name, String proposal, boolean named) {
       this.name = name;
-      rules = new FoundingRules(names(proposal), named);
+      rules = new FoundingRules(names(proposal), named, true);
       mayFound = proposal.contains(name);
       known = known(0, proposal);
     }

@@ -219,7 +219,8 @@ public final class ActiveMaster {
         underReplicated.lostFiles(),
         underReplicated.awaitsReports(),
         retirements.progress(turn),
-        room.isFull(turn.state()));
+        room.isFull(turn.state()),
+        servers.all().stream().mapToInt(server -> server.unknownReplicas).sum());
   }
 
   private MasterStatus.ChunkServerStatus status(Server server, long nanos) {

@@ -34,6 +34,8 @@ final class RaftWorld implements AutoCloseable {
       }
       """;
 
+  private static final String BY_MAJORITY = "troupe.raft.membership.founding-wait = 3 s\n";
+
   /** Of the one command that comes when all else is over. */
   private static final String LAST_KEY = "last";
 
@@ -90,7 +92,8 @@ final class RaftWorld implements AutoCloseable {
         Sim.seeded(
             seed,
             SimSettings.defaults()
-                .withNodeConfig(SETTINGS + "\n" + parts.settings())
+                .withNodeConfig(
+                    SETTINGS + (parts.hasGroupIds() ? "" : BY_MAJORITY) + parts.settings())
                 .withReplayHint(parts.replay()));
     for (int i = 1; i <= size; i++) {
       members.put("n" + i, "n" + i);
@@ -247,6 +250,11 @@ final class RaftWorld implements AutoCloseable {
       @Override
       public void toClient(String node, Object message) {
         send(node, "client", message);
+      }
+
+      @Override
+      public boolean hasGroupIds() {
+        return parts.hasGroupIds();
       }
 
       @Override

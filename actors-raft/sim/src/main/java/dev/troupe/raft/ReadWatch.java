@@ -85,9 +85,9 @@ final class ReadWatch {
       asked.put(batch, new Asked(leads.test(node), heard.getOrDefault(node, 0L)));
       // Of a doubled batch, the answer may be to the first copy.
       committedAtArrival.putIfAbsent(batch, properties.committedIndex());
-    } else if (message instanceof RaftMessage.AppendAccepted
-        || message instanceof RaftMessage.AppendRejected
-        || message instanceof RaftMessage.SnapshotReply) {
+    } else if (message instanceof RaftMessage signed
+        && signed.plain().isCounted()
+        && !(signed.plain() instanceof RaftMessage.VoteReply)) {
       heard.merge(node, 1L, Long::sum);
     }
   }
@@ -104,6 +104,11 @@ final class ReadWatch {
       public void toMember(String to, Object message) {
         votes.onSent(node, to, message);
         network.toMember(to, message);
+      }
+
+      @Override
+      public boolean hasGroupIds() {
+        return network.hasGroupIds();
       }
 
       @Override

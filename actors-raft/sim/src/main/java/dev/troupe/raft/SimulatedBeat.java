@@ -58,6 +58,11 @@ record SimulatedBeat(String group, ActorRef<SharedBeat.Command> beat, RaftNetwor
   }
 
   @Override
+  public boolean hasGroupIds() {
+    return direct.hasGroupIds();
+  }
+
+  @Override
   public boolean isThrifty() {
     return direct.isThrifty();
   }

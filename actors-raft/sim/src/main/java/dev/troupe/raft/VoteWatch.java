@@ -20,7 +20,7 @@ final class VoteWatch {
   }
 
   void onSent(String member, String to, Object message) {
-    Object plain = message instanceof RaftMessage.FromStorage signed ? signed.reply() : message;
+    Object plain = message instanceof RaftMessage signed ? signed.plain() : message;
     if (plain instanceof RaftMessage.VoteReply reply && reply.granted() && !reply.preVote()) {
       sent.put(member, new Vote(reply.term(), to, state(member).storage()));
     }

@@ -46,6 +46,11 @@ interface WorldParts {
     return false;
   }
 
+  /** False for a group as in the cluster version 6, which a majority founds too. */
+  default boolean hasGroupIds() {
+    return false;
+  }
+
   default RaftProperties properties() {
     return new RaftProperties();
   }

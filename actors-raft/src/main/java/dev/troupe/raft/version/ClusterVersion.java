@@ -313,6 +313,12 @@ public final class ClusterVersion implements Extension {
     end(name + " runs an older Troupe, and " + TOO_FAR_BEHIND);
   }
 
+  /** Ends a host's ActorSystem, whose other systems would mix their data with the cluster's. */
+  @InternalApi
+  public void endIfHosted(String why) {
+    host.ifPresent(hosted -> end(why));
+  }
+
   private synchronized void end(String why) {
     if (ended.isEmpty()) {
       ended = Optional.of(why);

@@ -72,7 +72,7 @@ class EmbedTest {
   }
 
   @Test
-  void aGroupServesOnceAMajorityRuns() throws Exception {
+  void aFirstStartWaitsForAllMembers() throws Exception {
     ActorSystem<?> first = system("n1");
     ActorSystem<?> second = system("n2");
     Map<String, String> members =
@@ -88,12 +88,29 @@ class EmbedTest {
             raft.whenServing("orders", Duration.ofMillis(300)).toCompletableFuture()::get)
         .cause()
         .isInstanceOf(NotServingException.class)
-        .hasMessageContainingAll("NO_LEADER", "2 of the voters", members.get("n2"));
+        .hasMessageContainingAll("NO_LEADER", "waits for {n2=" + members.get("n2"));
     assertThat(serving).isNotDone();
 
     Raft.get(second).start(new GroupSpec("orders", "n2", members, OrdersMachine::new));
     serving.get();
     assertThat(reply(orders, write("1=a lamp"))).isEmpty();
+  }
+
+  @Test
+  void aFolderRefusesItsGroupUnderAnotherMembersName() throws Exception {
+    ActorSystem<?> before = system("n1");
+    Raft.get(before).start(alone(before, "n1"));
+    stop();
+
+    ActorSystem<?> after = system("n1");
+    assertThatThrownBy(() -> Raft.get(after).start(alone(after, "first")))
+        .hasMessageContainingAll("member-of-orders is \"first\"", "stored with \"n1\"");
+    Raft.get(after).start(alone(after, "first").withJoins(true));
+  }
+
+  private static GroupSpec alone(ActorSystem<?> system, String name) {
+    return new GroupSpec(
+        "orders", name, Map.of(name, system.address().toString()), OrdersMachine::new);
   }
 
   @Test

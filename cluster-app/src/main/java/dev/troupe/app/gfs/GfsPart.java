@@ -109,6 +109,10 @@ final class GfsPart implements NodeService.Running {
       status.degrade(
           "the chunkserver has as many replicas as its heap allows; delete files, add a node, or raise troupe.gfs.chunkserver.max-replicas or the heap");
     }
+    if (gfs.masterStatus().unknownReplicas() > 0) {
+      status.degrade(
+          "the chunkservers have chunks that the master's journal has never had, so files may be missing; bring back the latest journal, or give them up by one start with troupe.gfs.master.delete-unknown-replicas = on");
+    }
     if (gfs.masterStatus().full()) {
       status.degrade(
           "the master is full; delete files, or raise troupe.gfs.master.files or the heap");

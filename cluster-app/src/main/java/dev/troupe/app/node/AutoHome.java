@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import com.typesafe.config.ConfigException;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.spec.Pinning;
 import java.io.IOException;
@@ -32,8 +33,23 @@ final class AutoHome {
         .orElse(nodes.get(0));
   }
 
+  /**
+   * @throws ConfigException if the master has its state on another of the members
+   */
   static void store(NodeSettings node, String role, String home) {
-    if (!stored(node, role).equals(Optional.of(home))) {
+    Optional<String> before = stored(node, role);
+    if (!before.equals(Optional.of(home))) {
+      if (before.filter(node.members()::containsKey).isPresent()) {
+        throw new ConfigException.Generic(
+            ("the master of %s has its state on %s, and would begin empty on %s: keep the role there,"
+                    + " and name that node in %s; or, to give that state up, delete %s on all nodes")
+                .formatted(
+                    role,
+                    before.get(),
+                    home,
+                    Pinning.SETTINGS.get(role),
+                    Pinning.homeFile(node.data(), role)));
+      }
       try {
         Disk.replace(Pinning.homeFile(node.data(), role), home + "\n");
       } catch (IOException e) { // a full disk ends no start; the next one tries again

@@ -178,7 +178,10 @@ public final class NodeProcess {
   private static String reason(Throwable error) {
     StringBuilder text = new StringBuilder();
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-      String message = cause instanceof CommandFailure ? cause.getMessage() : cause.toString();
+      String message =
+          cause instanceof CommandFailure || cause instanceof ConfigException.Generic
+              ? cause.getMessage()
+              : cause.toString();
       if (text.indexOf(message) < 0) {
         text.append(text.isEmpty() ? "" : "; because of ").append(message);
       }

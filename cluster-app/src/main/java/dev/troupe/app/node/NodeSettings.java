@@ -244,10 +244,10 @@ public record NodeSettings(
     return chosen;
   }
 
-  /** The same at a service's start: the node's folder keeps what {@code auto} has chosen. */
+  /** The same at a service's start: the node's folder keeps the choice, and refuses another. */
   public String keepHome(String role, Config config, String key) {
     String home = home(role, config, key);
-    if (votes && config.getString(key).equals("auto")) {
+    if (votes) {
       AutoHome.store(this, role, home);
     }
     return home;

@@ -94,7 +94,8 @@ public record RoleVoters(String group, String role) {
     return current;
   }
 
-  Path file(NodeSettings node) {
+  /** Exists once the node knows the first voters. */
+  public Path file(NodeSettings node) {
     return node.data().resolve(group + ".founders");
   }
 

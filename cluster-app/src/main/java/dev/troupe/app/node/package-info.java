@@ -15,7 +15,8 @@
  *   <li>{@code masters.founders}, {@code zookeeper.founders}, {@code users.founders} and {@code
  *       store.groups} list the first voters of those groups. {@code store.joined} marks an added
  *       node, and {@code store.former} lists the voters that have left.
- *   <li>{@code journal/cluster-version} keeps the cluster version.
+ *   <li>{@code journal/cluster-version} keeps the cluster version, and {@code journal/kept/} the
+ *       settings under which the data are found.
  *   <li>{@code craq.secret}, {@code aurora.secret}, {@code vm.secret}, {@code audit.secret}, {@code
  *       backup.secret} and {@code sftp-keys.secret} admit commands. {@code last-backup} has the
  *       time of the last good backup.

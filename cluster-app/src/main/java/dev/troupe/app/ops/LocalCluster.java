@@ -84,7 +84,7 @@ public final class LocalCluster {
     Map<Place, Process> started = new LinkedHashMap<>();
     for (Place place : missing) {
       if (!cluster.later().added().contains(place)) { // whose file is its user's own
-        NodeConfigWriter.writeForJointStart(cluster, place);
+        NodeConfigWriter.write(cluster, place);
       }
       ours.add(place);
       started.put(place, launcher.start(place, cluster));

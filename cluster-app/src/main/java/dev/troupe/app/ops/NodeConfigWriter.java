@@ -72,27 +72,13 @@ public final class NodeConfigWriter {
 
   /** Writes the file of one node. */
   public static void write(ClusterFile cluster, Place place) {
-    write(cluster, place, "");
-  }
-
-  /**
-   * The same as {@code up} does at each start of a node. It starts all first members, so nodes with
-   * empty folders can wait for all of them, and never found a second group beside a slow node with
-   * data.
-   */
-  static void writeForJointStart(ClusterFile cluster, Place place) {
-    boolean all = cluster.later().removed().stream().allMatch(cluster::isWorker);
-    write(cluster, place, all ? "troupe.raft.membership.founding-wait = forever\n" : "");
-  }
-
-  private static void write(ClusterFile cluster, Place place, String defaults) {
     try {
       PrivateFolder.create(place.data());
       Disk.replace(
           place.configFile(),
           cluster.isWorker(place.name())
               ? text(cluster, place, seeds(cluster), workerDefaults(cluster)) + NO_MEMBERS
-              : text(cluster, place, members(cluster), defaults) + keptRoles(cluster, place));
+              : text(cluster, place, members(cluster), "") + keptRoles(cluster, place));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

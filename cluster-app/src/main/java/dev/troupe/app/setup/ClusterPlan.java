@@ -142,8 +142,7 @@ public record ClusterPlan(
             + (joins ? "joins = on\n  " : "")
             + "admin-port = "
             + adminPort();
-    return settings(name, voters.get(name), membership)
-        + "\n# Only all first voters together found a store.\ntroupe.raft.membership.founding-wait = forever\n";
+    return settings(name, voters.get(name), membership);
   }
 
   String nonVoterSettings(String name, String host) {

@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class LossAlarmTest {
   private static final MasterStatus WELL =
-      new MasterStatus(true, 1, 0, 2, 0, 0, 0, List.of(), 0, 0, List.of(), false, List.of(), false);
+      new MasterStatus(
+          true, 1, 0, 2, 0, 0, 0, List.of(), 0, 0, List.of(), false, List.of(), false, 0);
   private static final MasterStatus LOST =
       new MasterStatus(
-          true, 1, 0, 2, 2, 0, 0, List.of(), 0, 2, List.of("/a"), false, List.of(), false);
+          true, 1, 0, 2, 2, 0, 0, List.of(), 0, 2, List.of("/a"), false, List.of(), false, 0);
 
   private long nanos;
   private final LossAlarm alarm = new LossAlarm(() -> nanos);

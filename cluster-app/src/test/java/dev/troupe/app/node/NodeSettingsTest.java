@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.app.spec.Pinning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,5 +218,21 @@ class NodeSettingsTest {
     String gone = "troupe.node.members.n1.roles = [store]";
     assertThat(settings(joins + gone).home("gfs", auto, "master")).isEqualTo("a0");
     assertThat(settings(old + listed + gone).home("gfs", auto, "master")).isEqualTo("a0");
+    assertThatThrownBy(() -> settings(old + listed + gone).keepHome("gfs", auto, "master"))
+        .hasMessageContaining("has its state on n1, and would begin empty on a0");
+  }
+
+  @Test
+  void aFolderRemembersTheNodeThatASettingHasNamed(@TempDir Path folder) {
+    NodeSettings node =
+        settings("troupe.node { members.z9.host = 127.0.0.2, data = \"%s\" }".formatted(folder));
+    node.keepHome("gfs", ConfigFactory.parseString("master = z9"), "master");
+
+    assertThat(Pinning.isOn(ConfigFactory.defaultReference(), folder)).isTrue();
+    assertThat(node.keepHome("gfs", ConfigFactory.parseString("master = auto"), "master"))
+        .isEqualTo("z9");
+    assertThatThrownBy(
+            () -> node.keepHome("gfs", ConfigFactory.parseString("master = n1"), "master"))
+        .hasMessageContainingAll("has its state on z9", "gfs.home");
   }
 }

@@ -38,14 +38,14 @@ class NodeFoldersTest {
   @Test
   void nodesOfUpFoundAGroupOnlyAllTogether() throws IOException {
     assertThat(foundingWait(cluster())).isEqualTo("forever");
-    assertThat(foundingWait(cluster().with(LaterNodes.NONE.remove("n3")))).isEqualTo("3 s");
+    assertThat(foundingWait(cluster().with(LaterNodes.NONE.remove("n3")))).isEqualTo("forever");
     Files.writeString(folder.resolve("troupe.conf"), "troupe.raft.membership.founding-wait = 9 s");
     assertThat(foundingWait(cluster())).isEqualTo("9 s");
   }
 
   private static String foundingWait(ClusterFile cluster) {
     Place place = cluster.places().get(0);
-    NodeConfigWriter.writeForJointStart(cluster, place);
+    NodeConfigWriter.write(cluster, place);
     return NodeConfig.load(place.configFile()).getString("troupe.raft.membership.founding-wait");
   }
 }

@@ -65,6 +65,12 @@ public final class TroupeJournal implements Extension {
     return store.isNew();
   }
 
+  /** Whether an event of this id was ever stored; blocks. */
+  @InternalApi
+  public boolean hasEvents(String persistenceId) {
+    return store.highest(persistenceId).join() > 0;
+  }
+
   /** Blocks until no program before this cluster version can open the folder any more. */
   @InternalApi
   public void raiseFormat(int version) {

@@ -167,7 +167,8 @@ public final class Registrations {
       servers.admit(server, turn.nanos());
       leases.endAllOf(server.node());
     }
-    if (one.foreign > 0 && !settings.names().deleteUnknownReplicas()) {
+    server.unknownReplicas = settings.names().deleteUnknownReplicas() ? 0 : one.foreign;
+    if (server.unknownReplicas > 0) {
       LOG.warn(
           "{} has {} replicas of chunks that the master's journal has never had, so that is a new"
               + " one or an older copy. Bring back the latest journal, or free their room with"

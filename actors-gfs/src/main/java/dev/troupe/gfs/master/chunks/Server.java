@@ -38,6 +38,9 @@ public final class Server {
   public final long life;
   public final String rack;
 
+  /** By its last full report, replicas that it keeps and that the journal has never had. */
+  public int unknownReplicas;
+
   private final ReplicaTable table;
   private final int number;
   private int replicas;

@@ -1,8 +1,10 @@
 package dev.troupe.app.node.services;
 
+import com.typesafe.config.Config;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.metrics.RemotingMeters;
+import dev.troupe.app.migration.UnnotedPin;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
@@ -31,6 +33,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
+import dev.troupe.journal.KeptSettings;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.DataLane;
@@ -41,6 +44,7 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.StoreNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,6 +69,7 @@ public final class PlayedServices {
     PlayedServices start(ActorSystem<?> system, NodeSettings settings) throws Exception;
   }
 
+  private static final String JOURNAL = "pekko.persistence.journal.plugin";
   private static final String TRUST = "troupe.raft.membership.trust-unknown-storage";
 
   private final ActorSystem<?> system;
@@ -95,6 +100,7 @@ public final class PlayedServices {
       ActorSystem<?> system, NodeSettings settings, List<NodeService> services) throws Exception {
 
     TroupeJournal.get(system); // a damaged one is said before anything is served
+    requireMastersState(system, settings);
     PlayedServices played = new PlayedServices(system, settings);
     try {
       OwnCertificate.watched(system.settings().config(), settings.roles())
@@ -110,6 +116,19 @@ public final class PlayedServices {
       played.close();
       throw e;
     }
+  }
+
+  private static void requireMastersState(ActorSystem<?> system, NodeSettings settings) {
+    if (!settings.votes() || !settings.roles().contains(ServiceSpecs.mastersRole())) {
+      return;
+    }
+    if (!Files.exists(RoleVoters.MASTERS.file(settings))) {
+      UnnotedPin.requireSetting(system, settings.name(), settings.data());
+    }
+    // Replicated masters stand for the default, and have a check of their own against pinned ones.
+    Config config = system.settings().config();
+    String plugin = MasterGroup.isOn(config) ? "troupe.journal" : config.getString(JOURNAL);
+    KeptSettings.of(config).require(JOURNAL, plugin);
   }
 
   private void startAll(NodeSettings settings, List<NodeService> services) throws Exception {
@@ -214,11 +233,25 @@ public final class PlayedServices {
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
               asked.forEach(
                   (name, status) -> services.put(name, disks.correct(name, status.join())));
+              groups.forEach(member -> noteObstacle(member, services));
               noteWhatIsLacking(services);
               noteTrust(services);
               return new NodeStatus(
                   withoutRoleGroups(groups), services, parts.allLive() && ready(services));
             });
+  }
+
+  private static void noteObstacle(RaftStatus member, Map<String, ServiceStatus> services) {
+    String service = RoleVoters.keep(member.group()) ? member.group() : StoreNode.ROLE;
+    member
+        .obstacle()
+        .ifPresent(
+            why ->
+                services.computeIfPresent(
+                    service,
+                    (name, told) ->
+                        new ServiceStatus(
+                            told.problem().map(own -> own + "; " + why), told.details())));
   }
 
   private void noteWhatIsLacking(Map<String, ServiceStatus> services) {

@@ -1,0 +1,94 @@
+package dev.troupe.raft;
+
+import static dev.troupe.raft.GroupIdRules.NONE;
+
+import dev.troupe.raft.RaftMessage.GroupIs;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A member's group id ({@link GroupIdRules}), and the members that have shown another. */
+final class GroupIdentity {
+
+  private final Member me;
+  private final RecentMembers foreign;
+
+  GroupIdentity(Member me) {
+    this.me = me;
+    this.foreign = new RecentMembers(me);
+  }
+
+  /** Whether a leader should propose an id. */
+  boolean isLacking() {
+    return me.state().groupId() == NONE && me.setup().network().hasGroupIds();
+  }
+
+  /** The id for a leader's next entry. */
+  long propose() {
+    boolean founds = me.log().lastIndex() == 0;
+    if (founds) {
+      adopt(NONE);
+    }
+    return isLacking() ? (founds ? 1 : -1) * me.setup().random().nextLong(1, Long.MAX_VALUE) : NONE;
+  }
+
+  void onCommitted(List<Entry> entries) {
+    if (me.state().groupId() == NONE) {
+      entries.stream()
+          .mapToLong(Entry::groupId)
+          .filter(id -> id != NONE)
+          .limit(1)
+          .forEach(this::adopt);
+    }
+  }
+
+  void adopt(long id) {
+    if (id != me.state().groupId()) {
+      me.record(new RaftEvent.GroupIdLearnt(id));
+      me.flush();
+    }
+  }
+
+  RaftMessage signed(RaftMessage message) {
+    long id = me.state().groupId();
+    return id == NONE ? message : new RaftMessage.OfGroup(id, message);
+  }
+
+  /** Answers a message that is not taken, unless it is such an answer itself. */
+  void tell(RaftMessage refused) {
+    if (!(refused instanceof GroupIs told && told.answers())) {
+      me.send(refused.from(), new GroupIs(me.self(), true));
+    }
+  }
+
+  void onOwn(String member) {
+    foreign.remove(member);
+  }
+
+  /** Asks all voters at once, so that a wrong folder is out before its node's other systems run. */
+  void onForeign(RaftMessage message) {
+    tell(message);
+    if (foreign.add(message.from())) {
+      me.context().getLog().warn("{}", obstacle().orElseThrow());
+      me.sendToVoters(new GroupIs(me.self(), false));
+    }
+  }
+
+  /** Whether the voters of this member's founding are too few ever to elect a leader. */
+  boolean isOutnumbered() {
+    Set<String> others = foreign.names();
+    Configuration members = me.configuration();
+    return !members.isEmpty() && !members.isQuorum(voter -> !others.contains(voter));
+  }
+
+  Optional<String> obstacle() {
+    Set<String> others = foreign.names();
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("the folder of %s and those of %s are from different foundings of group %s, and hold"
+                    + " different data. Start each node that has the wrong folder with its right"
+                    + " one, or with an empty one")
+                .formatted(me.self(), others, me.setup().group()));
+  }
+}

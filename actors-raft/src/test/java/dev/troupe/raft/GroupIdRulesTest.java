@@ -1,0 +1,58 @@
+package dev.troupe.raft;
+
+import static dev.troupe.raft.GroupIdRules.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.raft.GroupIdRules.Verdict;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GroupIdRulesTest {
+  private static final RaftMessage REQUEST =
+      new RaftMessage.RequestVote("n2", 1, 1, 1, true, false);
+  private static final RaftMessage REPLY = new RaftMessage.VoteReply("n2", 1, true, true);
+
+  private final RaftState state = new RaftState();
+
+  private void beginLogWith(long id) {
+    Entry first = Entry.configuration(1, 0, Configuration.NONE).withGroupId(id);
+    state.apply(new RaftEvent.EntriesAppended(0, List.of(first)));
+  }
+
+  private Verdict hears(long id, RaftMessage message) {
+    return GroupIdRules.onMessage(state, id, message);
+  }
+
+  @Test
+  void aMemberWithoutALogIsBoundToNoId() {
+    state.apply(new RaftEvent.GroupIdLearnt(7));
+    assertThat(hears(8, REQUEST)).isEqualTo(Verdict.ADOPT);
+    assertThat(hears(NONE, REQUEST)).isEqualTo(Verdict.ADOPT);
+    assertThat(hears(8, REPLY)).isEqualTo(Verdict.TAKE);
+  }
+
+  @Test
+  void aCommittedIdHoldsAlsoAfterASavedState() {
+    beginLogWith(7);
+    state.apply(new RaftEvent.GroupIdLearnt(7));
+    assertThat(RaftState.restore(state.saved()).groupId()).isEqualTo(7);
+    assertThat(hears(7, REQUEST)).isEqualTo(Verdict.TAKE);
+    assertThat(hears(8, REPLY)).isEqualTo(Verdict.FOREIGN);
+    assertThat(hears(NONE, REQUEST)).isEqualTo(Verdict.TELL);
+    assertThat(hears(NONE, new RaftMessage.GroupIs("n2", true))).isEqualTo(Verdict.FOREIGN);
+  }
+
+  @Test
+  void aLogWhoseIdWasNeverCommittedGivesWay() {
+    beginLogWith(7);
+    assertThat(hears(7, REQUEST)).isEqualTo(Verdict.ADOPT);
+    assertThat(hears(8, REQUEST)).isEqualTo(Verdict.START_OVER);
+  }
+
+  @Test
+  void aLogFromBeforeIdsBelongsToNoGroupThatWasFoundedWithOne() {
+    beginLogWith(NONE);
+    assertThat(hears(7, REQUEST)).isEqualTo(Verdict.FOREIGN);
+    assertThat(hears(-7, REQUEST)).isEqualTo(Verdict.UNPROVEN);
+  }
+}
