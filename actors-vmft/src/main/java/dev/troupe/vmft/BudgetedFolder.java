@@ -10,9 +10,9 @@ import java.util.List;
 
 /**
  * Holds the guests' files to the node's disk budget. The checkpoint of a stop saves what clients
- * were promised, so only the journal's room limits it.
+ * were promised, so it has room of its own.
  */
-record BudgetedFolder(Folder folder, DiskAccount account) implements Folder {
+record BudgetedFolder(Folder folder, DiskAccount account, StopRoom room) implements Folder {
 
   @Override
   public Draft draft(String name) throws IOException {
@@ -33,7 +33,7 @@ record BudgetedFolder(Folder folder, DiskAccount account) implements Folder {
       @Override
       public void write(byte[] bytes, int from, int count) throws IOException {
         if (name.endsWith(".suspended")) {
-          account.requireForSaving(count);
+          room.spend(count);
         } else {
           account.require(count);
         }

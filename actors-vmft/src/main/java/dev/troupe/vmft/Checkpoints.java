@@ -1,5 +1,9 @@
 package dev.troupe.vmft;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.Map;
+import java.util.Set;
 import dev.troupe.vmft.Guest.CopyId;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -60,6 +64,10 @@ final class Checkpoints {
   }
 
   private final Folder folder;
+  private final Set<LongSupplier> running = ConcurrentHashMap.newKeySet();
+
+  /** By guest. */
+  private final Map<Long, String> unwritten = new ConcurrentHashMap<>();
 
   /** Each with the time when it was taken, where known. */
   private final NavigableMap<Checkpoint, Optional<Instant>> known =
@@ -112,6 +120,29 @@ final class Checkpoints {
 
   List<Checkpoint> matching(Predicate<Checkpoint> wanted) {
     return known.keySet().stream().filter(wanted).toList();
+  }
+
+  /** Counts a copy's bytes until the result is run. */
+  Runnable expect(long guest, LongSupplier bytes) {
+    running.add(bytes);
+    return () -> {
+      running.remove(bytes);
+      unwritten.remove(guest);
+    };
+  }
+
+  /** The bytes that a stop of all copies would write. */
+  long expectedBytes() {
+    return running.stream().mapToLong(LongSupplier::getAsLong).sum();
+  }
+
+  void noteUnwritten(long guest, String why) {
+    unwritten.put(guest, why);
+  }
+
+  /** Why a copy that is to stop still has its state only in memory. */
+  Optional<String> unwritten() {
+    return unwritten.values().stream().findFirst();
   }
 
   /** The state of a guest that has just ended must not replace one from which it could go on. */

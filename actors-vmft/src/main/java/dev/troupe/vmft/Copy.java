@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Report;
@@ -54,7 +55,8 @@ final class Copy {
   /** Null until the program is compiled. */
   volatile Vm vm;
 
-  private volatile boolean isHalted;
+  private final Runnable endExpectation;
+private volatile boolean isHalted;
   private Runnable cancelWake = () -> {};
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
@@ -65,7 +67,14 @@ final class Copy {
     this.guest = guest;
     this.id = id;
     this.checkpointer = new Checkpointer(this);
-  }
+ this.endExpectation = means.checkpoints().expect(guest.id(), this::checkpointBytes);
+ }
+
+ /** An estimate, on any thread. Stacks and the connections' buffers come on top of the memory. */
+ private long checkpointBytes() {
+ Vm now = vm;
+ return now == null ? 0 : now.pages() * (Machine.PAGE_BYTES * 9L / 8) + (2 << 20);
+ }
 
   static String name(long guest) {
     return "vm-copy-" + Long.toHexString(guest);
@@ -128,6 +137,7 @@ final class Copy {
   /** Ends the machine, also one that a job is still booting. */
   void halt() {
     isHalted = true;
+ endExpectation.run();
     cancelWake.run();
     Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
     halt.run();

@@ -117,7 +117,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
 
   /** Records that were meant for an earlier life may be older than the checkpoints. */
   private Behavior<Input> onRecords(Records records) {
-    if (records.life() != host.life() || records.version() <= version || leaving.isPresent()) {
+    if (records.life() != host.life() || records.version() <= version || isSilent()) {
       return this;
     }
     version = records.version();
@@ -242,8 +242,13 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     return this;
   }
 
-  private void sendHeartbeat() {
-    if (leaving.isPresent()) {
+  /** A copy whose disk refuses its checkpoint may end once it hears that the other goes on. */
+ private boolean isSilent() {
+ return leaving.isPresent() && means.checkpoints().unwritten().isEmpty();
+ }
+
+ private void sendHeartbeat() {
+ if (isSilent()) {
       return;
     }
     List<Report> reports = new ArrayList<>();

@@ -54,7 +54,7 @@ final class NodeGuests implements Guests {
   }
 
   /** Lets the node have copies and gateways; with the nodes that may have programs. */
-  void hostGuests(Folder folder, Loader loader, Ports ports, Supplier<List<String>> nodes)
+  Checkpoints hostGuests(Folder folder, Loader loader, Ports ports, Supplier<List<String>> nodes)
       throws IOException {
     Checkpoints checkpoints = new Checkpoints(folder);
     ActorRef<Library.Input> library =
@@ -62,6 +62,7 @@ final class NodeGuests implements Guests {
     Behavior<Hypervisor.Input> hypervisor =
         Hypervisor.create(host, ports, checkpoints, library, () -> hasNewRecords = true);
     hosting = Optional.of(new Hosting(library, spawner.spawn(hypervisor, Hypervisor.NAME)));
+ return checkpoints;
   }
 
   /** A node is ready only with a list, or its status would hide a guest that was lost. */

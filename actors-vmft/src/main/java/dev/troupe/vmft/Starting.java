@@ -17,7 +17,9 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /** A copy waits for its compiled program, and then reads its checkpoint, if it has one. */
 final class Starting extends CopyState {
-  private static final int RETRY_TICKS = 10;
+  static final String CANNOT = "cannot start: ";
+
+private static final int RETRY_TICKS = 10;
 
   /** Long enough for an operator to read the reason, before another node is tried. */
   private static final int BACKUP_ATTEMPTS = 5;
@@ -115,7 +117,7 @@ final class Starting extends CopyState {
 
   /** A copy with a checkpoint tries for ever, as it may have the only state. */
   private Behavior<Input> cannotBoot(String reason) {
-    detail = "cannot start: " + reason;
+    detail = CANNOT + reason;
     retryIn = RETRY_TICKS;
     if (!isNewBackup && checkpoint().isEmpty()) {
       host.sendToArbiter(new Ended(copy.guest.id(), copy.id, copy.epoch, Phase.CRASHED, detail));

@@ -47,6 +47,7 @@ final class Suspending extends CopyState {
       LOG.error("Guest {}: {}", copy.guest.name(), failure);
     }
     problem = failure;
+ copy.means.checkpoints().noteUnwritten(copy.guest.id(), "guest " + copy.guest.name() + " " + failure);
     retryIn = RETRY_TICKS;
     return this;
   }

@@ -1,5 +1,8 @@
 package dev.troupe.vmft;
 
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import dev.troupe.journal.budget.DiskAccount;
+import java.time.Duration;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -41,13 +44,12 @@ public final class VmNode implements Extension {
   /** Its role in the cluster's directory, and the name of its folder. */
   public static final String ROLE = "vm";
 
-  private static final Logger LOG = LoggerFactory.getLogger(VmNode.class);
+  
 
   /** Where the masters are pinned, the arbiter lives with the master of GFS. */
   private static final String MASTERS_ROLE = "gfs";
 
-  /** Within the time that the coordinated shutdown gives all systems together. */
-  private static final long CHECKPOINT_SECONDS = 10;
+  private static final Duration RESIZE_EVERY = Duration.ofMillis(500);
 
   /** The same on all nodes, so that both copies have room for the same calls. */
   private static final long STACK_BYTES = 32 << 20;
@@ -102,8 +104,10 @@ public final class VmNode implements Extension {
 
   private final StandBy standBy;
   private final NodeGuests guests;
+ private final StopRoom room;
+ private final Checkpoints checkpoints;
 
-  private VmNode(ActorSystem<?> system) throws IOException {
+ private VmNode(ActorSystem<?> system) throws IOException {
     Loader loader = WasmLoader.of(system.settings().config());
     standBy = STAND_BY.of(system);
     ClusterNode node = ClusterNode.get(system);
@@ -111,14 +115,15 @@ public final class VmNode implements Extension {
         new NettyPorts(standBy.host().settings(), node.name(), node.address("").host());
     node.atStop(ports);
     guests = standBy.guests();
-    guests.hostGuests(
-        new BudgetedFolder(
-            Folder.Real.open(node.folder(ROLE)),
-            DiskBudget.of(system).forData(ROLE, node.folder(ROLE))),
+    Folder folder = Folder.Real.open(node.folder(ROLE));
+ DiskAccount account = DiskBudget.of(system).forData(ROLE, node.folder(ROLE));
+ room = new StopRoom(node.folder(ROLE), account);
+ checkpoints = guests.hostGuests(new BudgetedFolder(folder, account, room),
         loader,
         ports,
         () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());
-    CoordinatedShutdown.get(system)
+    system.scheduler().scheduleWithFixedDelay(RESIZE_EVERY, RESIZE_EVERY, () -> room.resize(checkpoints.expectedBytes()), system.dispatchers().lookup(DispatcherSelector.blocking()));
+ CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceStop(),
             "troupe-vm-checkpoints",
@@ -133,17 +138,23 @@ public final class VmNode implements Extension {
     node.announce(ROLE);
   }
 
-  private CompletionStage<Done> writeCheckpoints() {
-    return guests
-        .leave()
-        .orTimeout(CHECKPOINT_SECONDS, TimeUnit.SECONDS)
-        .handle(
-            (left, late) -> {
-              if (late != null) {
-                LOG.error("Not all guests have written a checkpoint in {} s", CHECKPOINT_SECONDS);
-              }
-              return Done.done();
-            });
+  /** Ends this node's copies. Completes when each is on the disk, or goes on at another node. */
+  @InternalApi
+  public CompletionStage<Done> writeCheckpoints() {
+    room.beginStop();
+    return guests.leave().thenApply(left -> Done.done());
+  }
+
+  /** Why a copy that is to stop cannot. It tries again every second. */
+  @InternalApi
+  public Optional<String> unwrittenCheckpoint() {
+    return checkpoints.unwritten();
+  }
+
+  /** Why the disk keeps no room for the checkpoints of a stop. */
+  @InternalApi
+  public Optional<String> lackOfRoom() {
+    return room.problem();
   }
 
   /**

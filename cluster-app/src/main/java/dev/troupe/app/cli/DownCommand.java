@@ -45,7 +45,7 @@ final class DownCommand extends BaseCommand {
       paramLabel = "SECONDS",
       defaultValue = "12",
       description =
-          "How long the nodes may take before they are killed (default: ${DEFAULT-VALUE}).")
+          "How long the nodes may take before they are killed (default: ${DEFAULT-VALUE}). Only 0 kills a node that is still saving its guests.")
   private int timeoutSeconds;
 
   DownCommand() {

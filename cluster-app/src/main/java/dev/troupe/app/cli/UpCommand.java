@@ -1,5 +1,6 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.ops.NodeStopper;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
@@ -174,7 +175,12 @@ final class UpCommand extends BaseCommand {
   /** Once its own nodes have ended, those in the folder are another {@code up}'s. */
   private void endNodes(LocalCluster cluster) {
     if (!nodesHaveEnded) {
-      cluster.end(STOP_LIMIT);
+      try {
+ cluster.end(STOP_LIMIT);
+ } catch (CommandFailure e) { // no caller reports it in a shutdown hook
+ err().println("troupe: " + e.getMessage());
+ err().flush();
+ }
     }
   }
 
@@ -194,7 +200,7 @@ final class UpCommand extends BaseCommand {
       PrintWriter err = err();
       err.println("restarting the running nodes to " + purpose);
       err.flush();
-      Processes.stop(running, STOP_LIMIT);
+      NodeStopper.end(file.ownPlaces(), STOP_LIMIT);
     }
   }
 

@@ -223,6 +223,12 @@ public interface NodeService {
     }
 
     /**
+     * Comes first in a stop, while the node still serves, and blocks until what lives only in memory
+     * is safe. Its status tells {@code NodeStopper} of that.
+     */
+    default void save() {}
+
+    /**
      * Closes the doors to clients, so that nothing new comes in, and what lives beside the
      * ActorSystem, which ends after it. Comes twice.
      */

@@ -178,8 +178,7 @@ public final class LocalCluster {
    */
   public synchronized void end(Duration limit) {
     over = true;
-    Processes.stop(
-        ours.stream().map(LocalCluster::process).flatMap(Optional::stream).toList(), limit);
+    NodeStopper.end(ours, limit);
   }
 
   /** True if none of its nodes runs any more though nobody has called {@link #end}. */

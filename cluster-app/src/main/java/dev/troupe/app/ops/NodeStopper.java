@@ -1,5 +1,10 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.CommandFailure;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.StringJoiner;
+import java.util.Collection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +18,10 @@ import java.util.Optional;
  */
 public final class NodeStopper {
 
-  /** For the system to let go of a lock after its holder's end. */
+  /** In a service's status while a stop waits for it: why it cannot save its data, or "". */
+ public static final String SAVING = "saving";
+
+ /** For the system to let go of a lock after its holder's end. */
   private static final Duration UNLOCK_LIMIT = Duration.ofSeconds(2);
 
   private static final Duration POLL = Duration.ofMillis(50);
@@ -26,20 +34,52 @@ public final class NodeStopper {
    * @param limit how long they may take before they are killed
    */
   public static Stopped stop(List<Place> places, Duration limit) {
-    Map<Place, ProcessHandle> running = new LinkedHashMap<>();
-    places.forEach(
-        place -> LocalCluster.process(place).ifPresent(found -> running.put(place, found)));
+    Map<Place, ProcessHandle> running = processes(places);
     List<Place> left = new ArrayList<>();
     for (NodeView view : answering(places.stream().filter(p -> !running.containsKey(p)).toList())) {
       jvm(view)
           .ifPresentOrElse(jvm -> running.put(view.place(), jvm), () -> left.add(view.place()));
     }
-    List<ProcessHandle> killed = Processes.stop(List.copyOf(running.values()), limit);
+    List<ProcessHandle> killed = end(running, limit);
     places.stream().filter(NodeStopper::isAtWork).filter(p -> !left.contains(p)).forEach(left::add);
     return new Stopped(running.size(), killed.size(), List.copyOf(left));
   }
 
-  private static List<NodeView> answering(List<Place> places) {
+  /** Stops those that have a process, and returns at its end. */
+ public static void end(Collection<Place> places, Duration limit) {
+ end(processes(places), limit);
+ }
+
+ private static Map<Place, ProcessHandle> processes(Collection<Place> places) {
+    Map<Place, ProcessHandle> running = new LinkedHashMap<>();
+    places.forEach(
+        place -> LocalCluster.process(place).ifPresent(it -> running.put(place, it)));
+    return running;
+ }
+
+ /** Only a limit of zero kills a node that has data in memory alone. */
+ private static List<ProcessHandle> end(Map<Place, ProcessHandle> running, Duration limit) {
+ return Processes.stop(List.copyOf(running.values()), limit, () -> !limit.isZero() && areSaving(List.copyOf(running.keySet())));
+ }
+
+ private static boolean areSaving(List<Place> places) {
+ boolean any = false;
+ StringJoiner failures = new StringJoiner("; ");
+ for (NodeView node : answering(places)) {
+ for (JsonNode service : node.services()) {
+ any |= service.has(SAVING);
+ if (!service.path(SAVING).asText().isEmpty()) {
+ failures.add("on " + node.place().name() + ", " + service.get(SAVING).asText());
+ }
+ }
+ }
+ if (failures.length() > 0) {
+ throw new CommandFailure(ExitCode.FAILED, "not all nodes have stopped: " + failures + ". Nothing is lost yet. Make room, and those nodes end by themselves; `troupe down --timeout 0` kills them, with what they could not save");
+ }
+ return any;
+ }
+
+ private static List<NodeView> answering(List<Place> places) {
     return places.isEmpty()
         ? List.of()
         : new StatusClient().ask(places).stream().filter(NodeView::reachable).toList();

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import java.util.function.BooleanSupplier;
 import dev.troupe.app.ops.local.ProcessStart;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,13 +33,17 @@ public final class Processes {
    * Asks the processes to end, lets frozen ones hear it, and kills those that are still there when
    * the time is up.
    *
-   * @return those that had to be killed
+   * @param getsLonger is asked before that, and may throw to leave them alive
+* @return those that had to be killed
    */
-  public static List<ProcessHandle> stop(List<ProcessHandle> processes, Duration limit) {
-    processes.forEach(ProcessHandle::destroy);
+  public static List<ProcessHandle> stop(List<ProcessHandle> processes, Duration limit, BooleanSupplier getsLonger) {
+ processes.forEach(ProcessHandle::destroy);
     wake(processes);
     List<ProcessHandle> stubborn = awaitEnd(processes, limit);
-    stubborn.forEach(ProcessHandle::destroyForcibly);
+    while (!stubborn.isEmpty() && getsLonger.getAsBoolean()) {
+ stubborn = awaitEnd(stubborn, limit);
+ }
+ stubborn.forEach(ProcessHandle::destroyForcibly);
     List<ProcessHandle> immortal = awaitEnd(stubborn, KILL_LIMIT);
     if (!immortal.isEmpty()) {
       throw new IllegalStateException("processes that outlive SIGKILL: " + immortal);

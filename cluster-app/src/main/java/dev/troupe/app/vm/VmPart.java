@@ -1,5 +1,7 @@
 package dev.troupe.app.vm;
 
+import dev.troupe.app.ops.Waits;
+import dev.troupe.app.ops.NodeStopper;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
@@ -19,10 +21,14 @@ import java.util.stream.Collectors;
 
 /** What a node with the role shows of it. */
 final class VmPart implements NodeService.Running {
-  private final Optional<String> self;
+  /** For copies that neither end nor fail. */
+ private static final Duration SAVE_LIMIT = Duration.ofMinutes(4);
+
+ private final Optional<String> self;
   private final VmNode vm;
   private final GuestCalls calls;
-  private volatile Optional<VmMeters> meters = Optional.empty();
+  private volatile boolean isSaving;
+private volatile Optional<VmMeters> meters = Optional.empty();
 
   VmPart(String self, VmNode vm, GuestCalls calls) {
     this.self = Optional.of(self);
@@ -50,9 +56,26 @@ final class VmPart implements NodeService.Running {
         .filter(GuestStatus::needsAttention)
         .map(guest -> "guest " + guest.name() + " (" + guest.detail() + ")")
         .reduce((some, next) -> some + ", " + next)
-        .map(guests -> guests + "; see `troupe vm list`, and start or remove them")
+        .map(guests -> guests + "; see `troupe vm list`, and make room, or start or remove them")
         .ifPresent(status::degrade);
+    vm.lackOfRoom().ifPresent(why -> status.degrade("no room is kept for the guests' checkpoints at a stop (" + why + "); make room"));
+    if (isSaving) {
+      Optional<String> failure = vm.unwrittenCheckpoint();
+      status.details().put(NodeStopper.SAVING, failure.orElse(""));
+      failure.ifPresent(why -> status.degrade("the node's stop waits, as " + why + "; make room"));
+    }
     return CompletableFuture.completedFuture(status);
+  }
+
+  @Override
+  public void save() {
+    isSaving = true;
+    CompletableFuture<?> saved = vm.writeCheckpoints().toCompletableFuture();
+    boolean isRefused = true;
+    while (isRefused && !Waits.until(SAVE_LIMIT, Duration.ofMillis(20), saved::isDone)) {
+      isRefused = vm.unwrittenCheckpoint().isPresent() && !Thread.currentThread().isInterrupted();
+    }
+    isSaving = false;
   }
 
   /** These may have no primary, or one whose node cannot tell. */

@@ -70,7 +70,7 @@ class PidFileTest {
     try {
       new ProcessBuilder("kill", "-STOP", Long.toString(sleeper.pid())).start().waitFor();
       List<ProcessHandle> killed =
-          Processes.stop(List.of(sleeper.toHandle()), Duration.ofSeconds(20));
+          Processes.stop(List.of(sleeper.toHandle()), Duration.ofSeconds(20), () -> false);
       assertThat(killed).isEmpty();
       assertThat(sleeper.waitFor(5, TimeUnit.SECONDS)).isTrue();
     } finally {
@@ -86,7 +86,7 @@ class PidFileTest {
     try {
       assertThat(stubborn.inputReader().readLine()).isEqualTo("deaf");
       List<ProcessHandle> killed =
-          Processes.stop(List.of(stubborn.toHandle()), Duration.ofMillis(200));
+          Processes.stop(List.of(stubborn.toHandle()), Duration.ofMillis(200), () -> false);
       assertThat(killed).containsExactly(stubborn.toHandle());
       assertThat(stubborn.waitFor(5, TimeUnit.SECONDS)).isTrue();
     } finally {

@@ -338,6 +338,10 @@ public final class PlayedServices {
     return roles;
   }
 
+  public void save() {
+    running.values().forEach(NodeService.Running::save);
+  }
+
   /** The last one first, as later ones may stand on earlier ones. */
   public void close() {
     changes.cancel();
