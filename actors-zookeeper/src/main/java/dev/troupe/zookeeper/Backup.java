@@ -57,14 +57,18 @@ public final class Backup {
   }
 
   /**
-   * Adds a znode as another ZooKeeper shows it, after its parent. It becomes persistent, because
-   * the protocol does not show containers and TTLs. Its versions and its counter of sequential
+   * Adds a znode as another ZooKeeper shows it, after its parent. Its versions and its counter of sequential
    * children stay.
    */
   public void add(String path, byte[] data, List<Acl> acl, Stat stat) throws IOException {
+ add(path, data, acl, stat, 0);
+ }
+
+ /** The same, with the {@link ApacheFolder#owner} that makes it a container or gives it a TTL. */
+ public void add(String path, byte[] data, List<Acl> acl, Stat stat, long storedOwner) throws IOException {
     Lifetime lifetime =
         stat.ephemeralOwner() == 0
-            ? Lifetime.Persistent.INSTANCE
+            ? ApacheFolder.lifetime(storedOwner)
             : new Lifetime.Ephemeral(stat.ephemeralOwner());
     Znode.Content content =
         new Znode.Content(

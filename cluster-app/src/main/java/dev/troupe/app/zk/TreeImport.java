@@ -1,5 +1,7 @@
 package dev.troupe.app.zk;
 
+import java.util.Optional;
+import dev.troupe.zookeeper.ApacheFolder;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
@@ -33,9 +35,10 @@ public final class TreeImport {
    *
    * @param ancestors those of {@code to} that the cluster lacks, the highest first
    * @param openAcl whether each znode becomes open to all
+ * @param kinds empty if each znode becomes persistent
    */
   public record Plan(
-      String from, String to, List<String> ancestors, boolean skipUnreadable, boolean openAcl) {}
+      String from, String to, List<String> ancestors, boolean skipUnreadable, boolean openAcl, Optional<ApacheFolder> kinds) {}
 
   /**
    * What was left out.
@@ -183,7 +186,14 @@ public final class TreeImport {
         backup.add(ancestor, new byte[0], found.acl(), ofOneChild);
       }
     }
-    backup.add(target, content.data(), found.acl(), stat);
+    backup.add(target, content.data(), found.acl(), stat, storedOwner(path, stat));
+  }
+
+  private long storedOwner(String path, Stat stat) {
+    if (plan.kinds().isEmpty() || path.equals("/")) {
+      return 0;
+    }
+    return plan.kinds().get().owner(path, stat.czxid(), stat.ctime()).orElseThrow(() -> failure(path, "--source-data lacks it, so it may be one that expires; stop the writers, and name the source's present dataDir and dataLogDir"));
   }
 
   private String target(String path) {

@@ -1,5 +1,7 @@
 package dev.troupe.app.zookeeper.cli;
 
+import java.util.ArrayList;
+import dev.troupe.zookeeper.ApacheFolder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
@@ -77,6 +79,15 @@ final class ZkImportCommand extends ZkBase {
           "Open all copies to everybody, as for a source whose ACLs name Kerberos principals.")
   private boolean openAcl;
 
+  @Option(
+      names = "--source-data",
+      paramLabel = "DIR",
+      description = "The dataDir of one of the source's servers, or a copy, and again for a dataLogDir. Only these files tell containers and TTL znodes from others.")
+  private List<Path> folders = new ArrayList<>();
+
+  @Option(names = "--all-persistent", description = "Without --source-data: no copy ever expires, even if its original does.")
+  private boolean allPersistent;
+
   @Override
   int work() throws IOException {
     int slash = source.contains("/") ? source.indexOf('/') : source.length();
@@ -90,12 +101,13 @@ final class ZkImportCommand extends ZkBase {
     Optional<String> auth = ZkCommand.secret("--source-auth", authFile, "TROUPE_ZK_SOURCE_AUTH");
     ZkLogin login = new ZkLogin("--source-", auth, sasl);
     ZkTransport transport = ZkTransport.of("--source-", tls, cacert, cert);
-    ZkNodes nodes = zk.nodes();
+    Optional<ApacheFolder> kinds = kinds();
+ZkNodes nodes = zk.nodes();
     List<String> ancestors;
     try (ZkConnection cluster = nodes.connect(zk.transport(), zk.login(), zk.limit())) {
       ancestors = TreeImport.missingAncestors(cluster, target);
     }
-    TreeImport.Plan plan = new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl);
+    TreeImport.Plan plan = new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl, kinds);
     ZkAdmin admin = new ZkAdmin(nodes.first(), zk.auth(), zk.limit(), screen());
     ImportWarnings warnings = ImportWarnings.of(admin);
     try (Draft draft = Draft.temporary()) {
@@ -105,6 +117,18 @@ final class ZkImportCommand extends ZkBase {
     warnings.lines().forEach(result.putArray("warnings")::add);
     warnings.lines().forEach(line -> screen().line("warning: " + line));
     return ExitCode.OK;
+  }
+
+  private Optional<ApacheFolder> kinds() {
+    if (folders.isEmpty() != allPersistent) {
+      throw CommandFailure.usage(
+          "ZooKeeper's protocol does not tell which znodes expire; give either --source-data with the source's dataDir, or --all-persistent to make containers and TTL znodes permanent");
+    }
+    try {
+      return allPersistent ? Optional.empty() : Optional.of(ApacheFolder.read(folders));
+    } catch (IOException e) {
+      throw CommandFailure.usage("--source-data: " + e);
+    }
   }
 
   private TreeImport.LeftOut copy(

@@ -47,6 +47,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("zookeeper")
 @Tag("cluster")
 class ZkCommandsTest {
+  private static final String IMPORT = "zk import --all-persistent";
+
   @TempDir static Path data;
   private static NodesInThisJvm nodes;
   private static String server;
@@ -162,6 +164,8 @@ class ZkCommandsTest {
     "zk watch /a --count 0, --count",
     "zk backup ~, not a regular file",
     "zk import 127.0.0.1/a, HOST:PORT",
+    "zk import 127.0.0.1:1/a, which znodes expire",
+    "zk import 127.0.0.1:1/a --source-data ~/none, --source-data: ",
     "zk ls --cacert ~/none.pem, --cacert: ",
     "zk ls --cert ~/none.pem, none.pem is no file",
     "zk ls --cert pom.xml, a certificate and its key",
@@ -208,7 +212,7 @@ class ZkCommandsTest {
     assertThat(troupe(1, "zk get /acl/own")).contains("--auth");
     assertThat(troupe(1, "zk ls -R /acl")).contains("/acl/shown", "/acl/own: the ACL");
 
-    String copy = "zk import" + root + " " + server + "/acl --to ";
+    String copy = IMPORT + root + " " + server + "/acl --to ";
     assertThat(troupe(1, copy + "/refused")).contains("nothing was", "--skip-unreadable");
     assertThat(json(copy + "/partly --skip-unreadable").at("/leftOut/unreadable"))
         .map(JsonNode::asText)
@@ -228,7 +232,7 @@ class ZkCommandsTest {
     assertThat(troupe(1, "zk get /kafka --auth ~/kafka")).contains("--sasl");
     assertThat(troupe(1, "zk get /kafka --auth ~/guess --sasl")).contains("refuses the client's");
 
-    String copy = "zk import " + server + "/kafka --to /copy --source-auth ~/kafka --source-sasl";
+    String copy = IMPORT + " " + server + "/kafka --to /copy --source-auth ~/kafka --source-sasl";
     assertThat(troupe(1, copy + " --auth ~/kafka --sasl")).contains("super-users");
     assertThat(json(copy + " --auth ~/admin --sasl").path("warnings").toString())
         .contains("jaas-file has them: kafka");
@@ -253,7 +257,7 @@ class ZkCommandsTest {
     for (int i = 0; i < 110; i++) {
       create("/wide/" + "n".repeat(10_000), CreateMode.PERSISTENT_SEQUENTIAL);
     }
-    assertThat(json("zk import " + server + "/wide --to /copy" + root).path("warnings"))
+    assertThat(json(IMPORT + " " + server + "/wide --to /copy" + root).path("warnings"))
         .map(JsonNode::asText)
         .containsExactly(
             "/copy: reading its data needs a Java client's jute.maxbuffer to be at least 1400088",
@@ -270,7 +274,7 @@ class ZkCommandsTest {
     troupe(0, "zk create /closed/own mine --auth ~/bob --acl auth::cdrwa");
     troupe(0, "zk acl /closed world:anyone:r digest:" + troupe(0, "zk digest --auth ~/bob") + ":a");
 
-    String copy = "zk import " + server + "/closed --open-acl --to /opened/copy" + root;
+    String copy = IMPORT + " " + server + "/closed --open-acl --to /opened/copy" + root;
     assertThat(troupe(1, copy)).contains("nothing was", "/closed/own");
     assertThat(troupe(0, copy + " --source-auth ~/bob")).contains("imported 2 znodes");
     for (String path : new String[] {"/opened", "/opened/copy", "/opened/copy/own"}) {
@@ -291,7 +295,7 @@ class ZkCommandsTest {
     troupe(0, "zk rm /old/n-0000000099");
     assertThat(troupe(0, "zk sessions")).contains("0x" + Long.toHexString(client.session().id()));
 
-    String copy = "zk import " + server + "/old --to /new/home" + root;
+    String copy = IMPORT + " " + server + "/old --to /new/home" + root;
     assertThat(troupe(0, copy))
         .contains("imported 101 znodes", "made /new,", "1 ephemerals", "not of one moment");
     JsonNode home = json("zk get /new/home");
@@ -299,7 +303,7 @@ class ZkCommandsTest {
     assertThat(home.at("/stat/version").asInt()).isEqualTo(1);
     assertThat(troupe(0, "zk create -s /new/home/n-")).isEqualTo("/new/home/n-0000000101");
     assertThat(troupe(1, copy)).contains("exists already");
-    assertThat(troupe(1, "zk import " + server + "/none")).contains("the source has no such");
+    assertThat(troupe(1, IMPORT + " " + server + "/none")).contains("the source has no such");
     assertThat(json("zk rm -r /new").path("deleted").asInt()).isEqualTo(103);
   }
 
