@@ -122,12 +122,17 @@ public final class Backup {
   public static long copy(
       InputStream from, OutputStream to, Function<String, Optional<String>> paths)
       throws IOException {
+ return copy(from, to, paths, true);
+ }
+
+ /** The same, with or without the znodes of every tree, such as the root. */
+ public static long copy(InputStream from, OutputStream to, Function<String, Optional<String>> paths, boolean fixed) throws IOException {
     Backup copy = new Backup(to);
     copy.zxid =
         read(
             from,
             (path, leaf) -> {
-              Optional<String> target = Paths.isFixed(path) ? Optional.of(path) : paths.apply(path);
+              Optional<String> target = Paths.isFixed(path) ? Optional.of(path).filter(any -> fixed) : paths.apply(path);
               if (target.isPresent()) {
                 copy.add(target.get(), leaf);
               }

@@ -39,14 +39,35 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
    * One transaction that makes all znodes. Its zxid is above all of the backup's, so that fencing
    * tokens go on rising.
    */
-  Transaction into(DataTree tree, long time, Limits limits) throws IOException {
+  Transaction into(DataTree tree, long time, Limits limits, boolean withRoot) throws IOException {
     long highest = Backup.read(bytes(), (path, leaf) -> {});
     require(highest < MAX_ZXID, "the backup's zxid is out of range");
     Transaction whole = new Transaction(tree, Math.max(highest, tree.zxid()) + 1, time);
     Set<String> made = new HashSet<>();
-    Backup.read(bytes(), (path, leaf) -> add(whole, made, path, leaf));
+    Backup.read(bytes(), (path, leaf) -> {
+ if (withRoot && path.equals("/")) {
+ takeRoot(whole, leaf);
+ }
+ add(whole, made, path, leaf);
+ });
     require(whole.tree().root().totals().heapBytes() <= limits.treeBytes(), tooLarge());
     return whole;
+  }
+
+  /** A new cluster's root would let everybody create and delete the top znodes. */
+  private static void takeRoot(Transaction whole, Znode saved) throws IOException {
+    requireValidAcl("/", saved);
+    Znode root = whole.tree().root();
+    if (root.content().aversion() == 0 && saved.content().aversion() != 0) {
+      root = whole.setAcl("/", root, saved.acl());
+    }
+    if (root.content().version() == 0 && saved.content().version() != 0) {
+      whole.setData("/", root, saved.content().data());
+    }
+  }
+
+  private static void requireValidAcl(String path, Znode leaf) throws IOException {
+    require(!leaf.acl().isEmpty() && leaf.acl().stream().allMatch(one -> AclRules.isValid(one.id())), "the ACL of " + path + " has a scheme other than world, digest, ip and x509");
   }
 
   private static void add(Transaction whole, Set<String> made, String path, Znode leaf)
@@ -61,9 +82,7 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
     Znode parent = whole.tree().find(above);
     require(parent != null && parent.owner() == 0, "the parent of " + path + " is missing");
     require(whole.tree().find(path) == null, path + " exists already");
-    require(
-        !leaf.acl().isEmpty() && leaf.acl().stream().allMatch(one -> AclRules.isValid(one.id())),
-        "the ACL of " + path + " has a scheme other than world, digest, ip and x509");
+ requireValidAcl(path, leaf);
     if (made.contains(above)) {
       whole.attach(path, restamped(leaf, whole));
     } else {

@@ -68,4 +68,7 @@ public sealed interface ZooKeeperEvent extends KryoMessage {
    */
   record Restored(long restore, int number, byte[] bytes, boolean last, Limits limits)
       implements ZooKeeperEvent {}
+
+  /** A last piece that also gives an unchanged root the data and the ACL of the backup's. */
+  record RestoredWithRoot(Restored last) implements ZooKeeperEvent {}
 }

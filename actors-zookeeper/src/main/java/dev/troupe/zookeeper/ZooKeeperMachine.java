@@ -56,7 +56,7 @@ final class ZooKeeperMachine implements StateMachine {
     } else if (event instanceof ZooKeeperEvent.Piece piece) {
       join(piece);
     } else {
-      return ZooKeeperKryo.CODEC.toBytes(restorePiece((ZooKeeperEvent.Restored) event));
+      return ZooKeeperKryo.CODEC.toBytes(event instanceof ZooKeeperEvent.RestoredWithRoot whole ? restorePiece(whole.last(), true) : restorePiece((ZooKeeperEvent.Restored) event, false));
     }
     return NO_REPLY;
   }
@@ -173,13 +173,13 @@ final class ZooKeeperMachine implements StateMachine {
     tell(new Applied.Touched(event.server(), event.number()));
   }
 
-  private RestoreResult restorePiece(ZooKeeperEvent.Restored piece) {
+  private RestoreResult restorePiece(ZooKeeperEvent.Restored piece, boolean withRoot) {
     try {
       restoring = restoring.plus(piece, time);
       if (!piece.last()) {
         return new RestoreResult(0, "");
       }
-      Transaction whole = restoring.into(tree, time, piece.limits());
+      Transaction whole = restoring.into(tree, time, piece.limits(), withRoot);
       long made = whole.tree().root().totals().count() - tree.root().totals().count();
       restoring = Restoring.NOTHING;
       commit(whole, new Applied.Changed());

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
@@ -206,9 +207,9 @@ public final class ZooKeeperMember {
     for (int number = 0; ; number++) {
       byte[] piece = in.readNBytes(Restoring.PIECE_BYTES);
       boolean last = piece.length < Restoring.PIECE_BYTES;
-      byte[] event =
-          ZooKeeperKryo.CODEC.toBytes(
-              new ZooKeeperEvent.Restored(restore, number, piece, last, settings().limits()));
+      var next = new ZooKeeperEvent.Restored(restore, number, piece, last, settings().limits());
+ boolean withRoot = last && ClusterVersion.get(system()).current() >= 7;
+ byte[] event = ZooKeeperKryo.CODEC.toBytes(withRoot ? new ZooKeeperEvent.RestoredWithRoot(next) : next);
       RestoreResult result =
           (RestoreResult) ZooKeeperKryo.CODEC.fromBytes(await(ask(Call.Kind.WRITE, event)));
       if (!result.refusal().isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import static org.apache.zookeeper.ZooDefs.Ids.ANYONE_ID_UNSAFE;
+import org.apache.zookeeper.ZooDefs.Perms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.CONTAINER;
 import static org.apache.zookeeper.CreateMode.EPHEMERAL;
@@ -289,8 +291,12 @@ class ApacheClientTest {
     one.setData("/saved", new byte[700_000], 0);
     one.delete(one.create("/saved/q-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL), -1);
     one.create("/saved/lock", null, OPEN_ACL_UNSAFE, EPHEMERAL);
-    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    var noDeletes = new ArrayList<>(List.of(new ACL(Perms.ALL - Perms.DELETE, ANYONE_ID_UNSAFE)));
+ one.setACL("/", noDeletes, -1);
+ one.setData("/", new byte[] {7}, -1);
+ ByteArrayOutputStream file = new ByteArrayOutputStream();
     long znodes = ensemble.member(2).backup(file);
+ one.setACL("/", OPEN_ACL_UNSAFE, -1);
     byte[] backup = file.toByteArray();
     long token = 0;
     for (int later = 0; later < 5; later++) {
@@ -306,6 +312,8 @@ class ApacheClientTest {
       ZooKeeper client = other.client(0);
       assertThat(client.exists("/saved", false).getVersion()).isEqualTo(1);
       assertThat(client.getChildren("/saved", false)).isEmpty();
+ assertThat(client.getACL("/", null)).isEqualTo(noDeletes);
+ assertThat(client.getData("/", false, null)).containsExactly(7);
       var next = stat();
       assertThat(client.create("/saved/q-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL, next))
           .isEqualTo("/saved/q-0000000002");

@@ -173,6 +173,9 @@ public final class TreeImport {
       content = source.read(session -> session.getData(path));
     }
     Stat stat = own(content.stat());
+ if (target.equals("/")) { // versions of 0 leave the cluster's root as it is
+ stat = new Stat(0, 0, 0, 0, 0, stat.cversion(), 0, 0, 0, stat.numChildren(), stat.pzxid());
+ }
     if (!target.equals("/")) {
       warnings.check(target, stat.dataLength(), found.children(), found.acl());
     } else {
@@ -186,7 +189,8 @@ public final class TreeImport {
         backup.add(ancestor, new byte[0], found.acl(), ofOneChild);
       }
     }
-    backup.add(target, content.data(), found.acl(), stat, storedOwner(path, stat));
+    boolean isRoot = target.equals("/");
+ backup.add(target, content.data(), isRoot ? Acl.OPEN : found.acl(), stat, isRoot ? 0 : storedOwner(path, stat));
   }
 
   private long storedOwner(String path, Stat stat) {
