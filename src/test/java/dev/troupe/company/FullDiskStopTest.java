@@ -51,7 +51,9 @@ class FullDiskStopTest {
       Path away = Files.move(vm, vm.resolveSibling("away"));
       cluster.await("no room is kept", status -> status.toString().contains("no room is kept"));
       ProcessHandle node = LocalCluster.process(cluster.place(1)).orElseThrow();
-      cluster.execute("down", "--timeout=5").refused("on n1, guest counter cannot write", "No such file");
+      cluster
+          .execute("down", "--timeout=5")
+          .refused("on n1, guest counter cannot write", "No such file");
       assertThat(cluster.execute("status").expect(3).out()).contains("the node's stop waits");
       Files.move(away, vm);
       node.onExit().join();
@@ -64,7 +66,11 @@ class FullDiskStopTest {
   private static String ask(TestCluster cluster) throws IOException {
     int port =
         cluster
-            .await("the guest serves", now -> now.findValuesAsText("state").contains("alone") && now.findValue("gateways").has(0))
+            .await(
+                "the guest serves",
+                now ->
+                    now.findValuesAsText("state").contains("alone")
+                        && now.findValue("gateways").has(0))
             .findValue("gateways")
             .at("/0/port")
             .asInt();

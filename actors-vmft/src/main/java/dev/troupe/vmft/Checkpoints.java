@@ -1,9 +1,5 @@
 package dev.troupe.vmft;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import java.util.Set;
 import dev.troupe.vmft.Guest.CopyId;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -12,9 +8,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

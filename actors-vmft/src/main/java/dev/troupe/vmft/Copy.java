@@ -1,12 +1,12 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.VmMessage.ToCopy;
 import dev.troupe.vmft.machine.ListenerUse;
+import dev.troupe.vmft.machine.Machine;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +56,7 @@ final class Copy {
   volatile Vm vm;
 
   private final Runnable endExpectation;
-private volatile boolean isHalted;
+  private volatile boolean isHalted;
   private Runnable cancelWake = () -> {};
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
@@ -67,14 +67,14 @@ private volatile boolean isHalted;
     this.guest = guest;
     this.id = id;
     this.checkpointer = new Checkpointer(this);
- this.endExpectation = means.checkpoints().expect(guest.id(), this::checkpointBytes);
- }
+    this.endExpectation = means.checkpoints().expect(guest.id(), this::checkpointBytes);
+  }
 
- /** An estimate, on any thread. Stacks and the connections' buffers come on top of the memory. */
- private long checkpointBytes() {
- Vm now = vm;
- return now == null ? 0 : now.pages() * (Machine.PAGE_BYTES * 9L / 8) + (2 << 20);
- }
+  /** An estimate, on any thread. Stacks and the connections' buffers come on top of the memory. */
+  private long checkpointBytes() {
+    Vm now = vm;
+    return now == null ? 0 : now.pages() * (Machine.PAGE_BYTES * 9L / 8) + (2 << 20);
+  }
 
   static String name(long guest) {
     return "vm-copy-" + Long.toHexString(guest);
@@ -137,7 +137,7 @@ private volatile boolean isHalted;
   /** Ends the machine, also one that a job is still booting. */
   void halt() {
     isHalted = true;
- endExpectation.run();
+    endExpectation.run();
     cancelWake.run();
     Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
     halt.run();

@@ -19,8 +19,9 @@ import java.util.Optional;
  * @param takeovers how often a backup has become the primary, moves included
  * @param divergences how often a backup was replaced because it differed; should be 0
  * @param checkpointTime when the newest checkpoint on a node that is up was taken
- * @param needsAttention it has failed, has exited with a code other than 0, cannot start or write its checkpoints, has no copy on a node
- *     that is up, or has clients and has never asked for one; the detail says which
+ * @param needsAttention it has failed, has exited with a code other than 0, cannot start or write
+ *     its checkpoints, has no copy on a node that is up, or has clients and has never asked for
+ *     one; the detail says which
  */
 @Growing
 public record GuestStatus(

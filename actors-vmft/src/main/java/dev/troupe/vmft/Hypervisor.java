@@ -243,12 +243,12 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
   }
 
   /** A copy whose disk refuses its checkpoint may end once it hears that the other goes on. */
- private boolean isSilent() {
- return leaving.isPresent() && means.checkpoints().unwritten().isEmpty();
- }
+  private boolean isSilent() {
+    return leaving.isPresent() && means.checkpoints().unwritten().isEmpty();
+  }
 
- private void sendHeartbeat() {
- if (isSilent()) {
+  private void sendHeartbeat() {
+    if (isSilent()) {
       return;
     }
     List<Report> reports = new ArrayList<>();

@@ -62,7 +62,7 @@ final class NodeGuests implements Guests {
     Behavior<Hypervisor.Input> hypervisor =
         Hypervisor.create(host, ports, checkpoints, library, () -> hasNewRecords = true);
     hosting = Optional.of(new Hosting(library, spawner.spawn(hypervisor, Hypervisor.NAME)));
- return checkpoints;
+    return checkpoints;
   }
 
   /** A node is ready only with a list, or its status would hide a guest that was lost. */

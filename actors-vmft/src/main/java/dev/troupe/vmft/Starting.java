@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.Behavior;
 final class Starting extends CopyState {
   static final String CANNOT = "cannot start: ";
 
-private static final int RETRY_TICKS = 10;
+  private static final int RETRY_TICKS = 10;
 
   /** Long enough for an operator to read the reason, before another node is tried. */
   private static final int BACKUP_ATTEMPTS = 5;

@@ -61,9 +61,11 @@ record StatusRules(Nodes nodes) {
     }
     return guest.copies().stream()
             .allMatch(copy -> nodes.isSilent(copy.node()) || nodes.isGone(guest, copy))
- || primary.filter(it -> it.detail().startsWith(Starting.CANNOT)).isPresent()
- || guest.copies().stream().flatMap(copy -> nodes.report(guest, copy).stream()).anyMatch(it -> it.checkpointProblem().isPresent())
- || primary
+        || primary.filter(it -> it.detail().startsWith(Starting.CANNOT)).isPresent()
+        || guest.copies().stream()
+            .flatMap(copy -> nodes.report(guest, copy).stream())
+            .anyMatch(it -> it.checkpointProblem().isPresent())
+        || primary
             .filter(it -> has(it, ListenerUse.IGNORED) && it.figures().connections() > 0)
             .isPresent();
   }

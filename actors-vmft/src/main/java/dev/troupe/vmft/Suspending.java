@@ -47,7 +47,9 @@ final class Suspending extends CopyState {
       LOG.error("Guest {}: {}", copy.guest.name(), failure);
     }
     problem = failure;
- copy.means.checkpoints().noteUnwritten(copy.guest.id(), "guest " + copy.guest.name() + " " + failure);
+    copy.means
+        .checkpoints()
+        .noteUnwritten(copy.guest.id(), "guest " + copy.guest.name() + " " + failure);
     retryIn = RETRY_TICKS;
     return this;
   }

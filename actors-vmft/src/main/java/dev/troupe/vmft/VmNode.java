@@ -1,18 +1,17 @@
 package dev.troupe.vmft;
 
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import dev.troupe.journal.budget.DiskAccount;
-import java.time.Duration;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.NodeClock;
 import dev.troupe.vmft.machine.Loader;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +29,10 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.annotation.InternalApi;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fault-tolerant guests on one member of a Pekko cluster. The arbiter runs on the voter that leads
@@ -43,8 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class VmNode implements Extension {
   /** Its role in the cluster's directory, and the name of its folder. */
   public static final String ROLE = "vm";
-
-  
 
   /** Where the masters are pinned, the arbiter lives with the master of GFS. */
   private static final String MASTERS_ROLE = "gfs";
@@ -104,10 +100,10 @@ public final class VmNode implements Extension {
 
   private final StandBy standBy;
   private final NodeGuests guests;
- private final StopRoom room;
- private final Checkpoints checkpoints;
+  private final StopRoom room;
+  private final Checkpoints checkpoints;
 
- private VmNode(ActorSystem<?> system) throws IOException {
+  private VmNode(ActorSystem<?> system) throws IOException {
     Loader loader = WasmLoader.of(system.settings().config());
     standBy = STAND_BY.of(system);
     ClusterNode node = ClusterNode.get(system);
@@ -116,14 +112,22 @@ public final class VmNode implements Extension {
     node.atStop(ports);
     guests = standBy.guests();
     Folder folder = Folder.Real.open(node.folder(ROLE));
- DiskAccount account = DiskBudget.of(system).forData(ROLE, node.folder(ROLE));
- room = new StopRoom(node.folder(ROLE), account);
- checkpoints = guests.hostGuests(new BudgetedFolder(folder, account, room),
-        loader,
-        ports,
-        () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());
-    system.scheduler().scheduleWithFixedDelay(RESIZE_EVERY, RESIZE_EVERY, () -> room.resize(checkpoints.expectedBytes()), system.dispatchers().lookup(DispatcherSelector.blocking()));
- CoordinatedShutdown.get(system)
+    DiskAccount account = DiskBudget.of(system).forData(ROLE, node.folder(ROLE));
+    room = new StopRoom(node.folder(ROLE), account);
+    checkpoints =
+        guests.hostGuests(
+            new BudgetedFolder(folder, account, room),
+            loader,
+            ports,
+            () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            RESIZE_EVERY,
+            RESIZE_EVERY,
+            () -> room.resize(checkpoints.expectedBytes()),
+            system.dispatchers().lookup(DispatcherSelector.blocking()));
+    CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceStop(),
             "troupe-vm-checkpoints",

@@ -89,7 +89,9 @@ public final class ApacheFolder {
         throw new IOException(file + " is compressed by Snappy; only gzip can be read");
       }
       try (InputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
-        readTree(BinaryInputArchive.getArchive(file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw));
+        readTree(
+            BinaryInputArchive.getArchive(
+                file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw));
         return zxid(file, "snapshot");
       } catch (IOException e) {
         znodes.clear();
@@ -126,7 +128,8 @@ public final class ApacheFolder {
     } else if (change instanceof CreateContainerTxn create) {
       znodes.put(create.getPath(), new Born(header.getZxid(), header.getTime(), CONTAINER));
     } else if (change instanceof CreateTTLTxn create) {
-      znodes.put(create.getPath(), new Born(header.getZxid(), header.getTime(), TTL | create.getTtl()));
+      znodes.put(
+          create.getPath(), new Born(header.getZxid(), header.getTime(), TTL | create.getTtl()));
     } else if (change instanceof DeleteTxn delete) {
       znodes.remove(delete.getPath());
     } else if (change instanceof MultiTxn multi) {
@@ -139,7 +142,8 @@ public final class ApacheFolder {
               default -> null;
             };
         if (inner != null) {
-          BinaryInputArchive.getArchive(new ByteArrayInputStream(part.getData())).readRecord(inner, "txn");
+          BinaryInputArchive.getArchive(new ByteArrayInputStream(part.getData()))
+              .readRecord(inner, "txn");
           apply(header, inner);
         }
       }

@@ -57,15 +57,16 @@ public final class Backup {
   }
 
   /**
-   * Adds a znode as another ZooKeeper shows it, after its parent. Its versions and its counter of sequential
-   * children stay.
+   * Adds a znode as another ZooKeeper shows it, after its parent. Its versions and its counter of
+   * sequential children stay.
    */
   public void add(String path, byte[] data, List<Acl> acl, Stat stat) throws IOException {
- add(path, data, acl, stat, 0);
- }
+    add(path, data, acl, stat, 0);
+  }
 
- /** The same, with the {@link ApacheFolder#owner} that makes it a container or gives it a TTL. */
- public void add(String path, byte[] data, List<Acl> acl, Stat stat, long storedOwner) throws IOException {
+  /** The same, with the {@link ApacheFolder#owner} that makes it a container or gives it a TTL. */
+  public void add(String path, byte[] data, List<Acl> acl, Stat stat, long storedOwner)
+      throws IOException {
     Lifetime lifetime =
         stat.ephemeralOwner() == 0
             ? ApacheFolder.lifetime(storedOwner)
@@ -122,17 +123,20 @@ public final class Backup {
   public static long copy(
       InputStream from, OutputStream to, Function<String, Optional<String>> paths)
       throws IOException {
- return copy(from, to, paths, true);
- }
+    return copy(from, to, paths, true);
+  }
 
- /** The same, with or without the znodes of every tree, such as the root. */
- public static long copy(InputStream from, OutputStream to, Function<String, Optional<String>> paths, boolean fixed) throws IOException {
+  /** The same, with or without the znodes of every tree, such as the root. */
+  public static long copy(
+      InputStream from, OutputStream to, Function<String, Optional<String>> paths, boolean fixed)
+      throws IOException {
     Backup copy = new Backup(to);
     copy.zxid =
         read(
             from,
             (path, leaf) -> {
-              Optional<String> target = Paths.isFixed(path) ? Optional.of(path).filter(any -> fixed) : paths.apply(path);
+              Optional<String> target =
+                  Paths.isFixed(path) ? Optional.of(path).filter(any -> fixed) : paths.apply(path);
               if (target.isPresent()) {
                 copy.add(target.get(), leaf);
               }

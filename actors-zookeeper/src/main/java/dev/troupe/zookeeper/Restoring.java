@@ -44,12 +44,14 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
     require(highest < MAX_ZXID, "the backup's zxid is out of range");
     Transaction whole = new Transaction(tree, Math.max(highest, tree.zxid()) + 1, time);
     Set<String> made = new HashSet<>();
-    Backup.read(bytes(), (path, leaf) -> {
- if (withRoot && path.equals("/")) {
- takeRoot(whole, leaf);
- }
- add(whole, made, path, leaf);
- });
+    Backup.read(
+        bytes(),
+        (path, leaf) -> {
+          if (withRoot && path.equals("/")) {
+            takeRoot(whole, leaf);
+          }
+          add(whole, made, path, leaf);
+        });
     require(whole.tree().root().totals().heapBytes() <= limits.treeBytes(), tooLarge());
     return whole;
   }
@@ -67,7 +69,9 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
   }
 
   private static void requireValidAcl(String path, Znode leaf) throws IOException {
-    require(!leaf.acl().isEmpty() && leaf.acl().stream().allMatch(one -> AclRules.isValid(one.id())), "the ACL of " + path + " has a scheme other than world, digest, ip and x509");
+    require(
+        !leaf.acl().isEmpty() && leaf.acl().stream().allMatch(one -> AclRules.isValid(one.id())),
+        "the ACL of " + path + " has a scheme other than world, digest, ip and x509");
   }
 
   private static void add(Transaction whole, Set<String> made, String path, Znode leaf)
@@ -82,7 +86,7 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
     Znode parent = whole.tree().find(above);
     require(parent != null && parent.owner() == 0, "the parent of " + path + " is missing");
     require(whole.tree().find(path) == null, path + " exists already");
- requireValidAcl(path, leaf);
+    requireValidAcl(path, leaf);
     if (made.contains(above)) {
       whole.attach(path, restamped(leaf, whole));
     } else {

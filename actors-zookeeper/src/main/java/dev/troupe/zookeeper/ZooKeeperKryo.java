@@ -41,6 +41,6 @@ public final class ZooKeeperKryo implements KryoModule {
     table.add(796, SessionInfo.class);
     table.add(797, RestoreResult.class);
     table.add(798, ZooKeeperEvent.Piece.class);
- table.add(799, ZooKeeperEvent.RestoredWithRoot.class);
+    table.add(799, ZooKeeperEvent.RestoredWithRoot.class);
   }
 }

@@ -56,7 +56,10 @@ final class ZooKeeperMachine implements StateMachine {
     } else if (event instanceof ZooKeeperEvent.Piece piece) {
       join(piece);
     } else {
-      return ZooKeeperKryo.CODEC.toBytes(event instanceof ZooKeeperEvent.RestoredWithRoot whole ? restorePiece(whole.last(), true) : restorePiece((ZooKeeperEvent.Restored) event, false));
+      return ZooKeeperKryo.CODEC.toBytes(
+          event instanceof ZooKeeperEvent.RestoredWithRoot whole
+              ? restorePiece(whole.last(), true)
+              : restorePiece((ZooKeeperEvent.Restored) event, false));
     }
     return NO_REPLY;
   }

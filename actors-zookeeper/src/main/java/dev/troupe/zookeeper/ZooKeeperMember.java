@@ -1,6 +1,5 @@
 package dev.troupe.zookeeper;
 
-import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
@@ -9,6 +8,7 @@ import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.lane.NodeLoop;
+import dev.troupe.raft.version.ClusterVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -208,8 +208,9 @@ public final class ZooKeeperMember {
       byte[] piece = in.readNBytes(Restoring.PIECE_BYTES);
       boolean last = piece.length < Restoring.PIECE_BYTES;
       var next = new ZooKeeperEvent.Restored(restore, number, piece, last, settings().limits());
- boolean withRoot = last && ClusterVersion.get(system()).current() >= 7;
- byte[] event = ZooKeeperKryo.CODEC.toBytes(withRoot ? new ZooKeeperEvent.RestoredWithRoot(next) : next);
+      boolean withRoot = last && ClusterVersion.get(system()).current() >= 7;
+      byte[] event =
+          ZooKeeperKryo.CODEC.toBytes(withRoot ? new ZooKeeperEvent.RestoredWithRoot(next) : next);
       RestoreResult result =
           (RestoreResult) ZooKeeperKryo.CODEC.fromBytes(await(ask(Call.Kind.WRITE, event)));
       if (!result.refusal().isEmpty()) {

@@ -1,13 +1,12 @@
 package dev.troupe.zookeeper;
 
-import static org.apache.zookeeper.ZooDefs.Ids.ANYONE_ID_UNSAFE;
-import org.apache.zookeeper.ZooDefs.Perms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.CreateMode.CONTAINER;
 import static org.apache.zookeeper.CreateMode.EPHEMERAL;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.CreateMode.PERSISTENT_SEQUENTIAL;
 import static org.apache.zookeeper.CreateMode.PERSISTENT_WITH_TTL;
+import static org.apache.zookeeper.ZooDefs.Ids.ANYONE_ID_UNSAFE;
 import static org.apache.zookeeper.ZooDefs.Ids.CREATOR_ALL_ACL;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +29,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
@@ -292,11 +292,11 @@ class ApacheClientTest {
     one.delete(one.create("/saved/q-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL), -1);
     one.create("/saved/lock", null, OPEN_ACL_UNSAFE, EPHEMERAL);
     var noDeletes = new ArrayList<>(List.of(new ACL(Perms.ALL - Perms.DELETE, ANYONE_ID_UNSAFE)));
- one.setACL("/", noDeletes, -1);
- one.setData("/", new byte[] {7}, -1);
- ByteArrayOutputStream file = new ByteArrayOutputStream();
+    one.setACL("/", noDeletes, -1);
+    one.setData("/", new byte[] {7}, -1);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
     long znodes = ensemble.member(2).backup(file);
- one.setACL("/", OPEN_ACL_UNSAFE, -1);
+    one.setACL("/", OPEN_ACL_UNSAFE, -1);
     byte[] backup = file.toByteArray();
     long token = 0;
     for (int later = 0; later < 5; later++) {
@@ -312,8 +312,8 @@ class ApacheClientTest {
       ZooKeeper client = other.client(0);
       assertThat(client.exists("/saved", false).getVersion()).isEqualTo(1);
       assertThat(client.getChildren("/saved", false)).isEmpty();
- assertThat(client.getACL("/", null)).isEqualTo(noDeletes);
- assertThat(client.getData("/", false, null)).containsExactly(7);
+      assertThat(client.getACL("/", null)).isEqualTo(noDeletes);
+      assertThat(client.getData("/", false, null)).containsExactly(7);
       var next = stat();
       assertThat(client.create("/saved/q-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL, next))
           .isEqualTo("/saved/q-0000000002");

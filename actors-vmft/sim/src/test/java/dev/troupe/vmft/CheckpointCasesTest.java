@@ -142,7 +142,7 @@ class CheckpointCasesTest {
     pass(2);
     assertThat(count()).isEqualTo(2);
     assertThat(world.status().detail()).contains("n1: cannot write a checkpoint");
- assertThat(world.status().needsAttention()).isTrue();
+    assertThat(world.status().needsAttention()).isTrue();
     assertThat(world.status().checkpointTime()).contains(taken);
 
     HOSTS.forEach(node -> world.sim.node(node).disk().full(false));

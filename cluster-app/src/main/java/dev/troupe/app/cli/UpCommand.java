@@ -1,6 +1,5 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.NodeStopper;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
@@ -17,9 +16,9 @@ import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.ops.NodeStopper;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Processes;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.app.ops.local.AddedRoles;
@@ -176,11 +175,11 @@ final class UpCommand extends BaseCommand {
   private void endNodes(LocalCluster cluster) {
     if (!nodesHaveEnded) {
       try {
- cluster.end(STOP_LIMIT);
- } catch (CommandFailure e) { // no caller reports it in a shutdown hook
- err().println("troupe: " + e.getMessage());
- err().flush();
- }
+        cluster.end(STOP_LIMIT);
+      } catch (CommandFailure e) { // no caller reports it in a shutdown hook
+        err().println("troupe: " + e.getMessage());
+        err().flush();
+      }
     }
   }
 

@@ -223,8 +223,8 @@ public interface NodeService {
     }
 
     /**
-     * Comes first in a stop, while the node still serves, and blocks until what lives only in memory
-     * is safe. Its status tells {@code NodeStopper} of that.
+     * Comes first in a stop, while the node still serves, and blocks until what lives only in
+     * memory is safe. Its status tells {@code NodeStopper} of that.
      */
     default void save() {}
 

@@ -116,7 +116,7 @@ public final class NodeSystem {
 
   /** Ends all in good order: doors first. Returns when it has ended or the limit is over. */
   void stop() {
- node.services().save();
+    node.services().save();
     node.services().close();
     node.metrics().close();
     http.unbind(HTTP_LIMIT);

@@ -1,16 +1,16 @@
 package dev.troupe.app.ops;
 
-import dev.troupe.app.ExitCode;
-import dev.troupe.app.CommandFailure;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.StringJoiner;
-import java.util.Collection;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * Stops nodes, also those that are still starting or are frozen. Which process a node is, its pid
@@ -19,9 +19,9 @@ import java.util.Optional;
 public final class NodeStopper {
 
   /** In a service's status while a stop waits for it: why it cannot save its data, or "". */
- public static final String SAVING = "saving";
+  public static final String SAVING = "saving";
 
- /** For the system to let go of a lock after its holder's end. */
+  /** For the system to let go of a lock after its holder's end. */
   private static final Duration UNLOCK_LIMIT = Duration.ofSeconds(2);
 
   private static final Duration POLL = Duration.ofMillis(50);
@@ -46,40 +46,46 @@ public final class NodeStopper {
   }
 
   /** Stops those that have a process, and returns at its end. */
- public static void end(Collection<Place> places, Duration limit) {
- end(processes(places), limit);
- }
+  public static void end(Collection<Place> places, Duration limit) {
+    end(processes(places), limit);
+  }
 
- private static Map<Place, ProcessHandle> processes(Collection<Place> places) {
+  private static Map<Place, ProcessHandle> processes(Collection<Place> places) {
     Map<Place, ProcessHandle> running = new LinkedHashMap<>();
-    places.forEach(
-        place -> LocalCluster.process(place).ifPresent(it -> running.put(place, it)));
+    places.forEach(place -> LocalCluster.process(place).ifPresent(it -> running.put(place, it)));
     return running;
- }
+  }
 
- /** Only a limit of zero kills a node that has data in memory alone. */
- private static List<ProcessHandle> end(Map<Place, ProcessHandle> running, Duration limit) {
- return Processes.stop(List.copyOf(running.values()), limit, () -> !limit.isZero() && areSaving(List.copyOf(running.keySet())));
- }
+  /** Only a limit of zero kills a node that has data in memory alone. */
+  private static List<ProcessHandle> end(Map<Place, ProcessHandle> running, Duration limit) {
+    return Processes.stop(
+        List.copyOf(running.values()),
+        limit,
+        () -> !limit.isZero() && areSaving(List.copyOf(running.keySet())));
+  }
 
- private static boolean areSaving(List<Place> places) {
- boolean any = false;
- StringJoiner failures = new StringJoiner("; ");
- for (NodeView node : answering(places)) {
- for (JsonNode service : node.services()) {
- any |= service.has(SAVING);
- if (!service.path(SAVING).asText().isEmpty()) {
- failures.add("on " + node.place().name() + ", " + service.get(SAVING).asText());
- }
- }
- }
- if (failures.length() > 0) {
- throw new CommandFailure(ExitCode.FAILED, "not all nodes have stopped: " + failures + ". Nothing is lost yet. Make room, and those nodes end by themselves; `troupe down --timeout 0` kills them, with what they could not save");
- }
- return any;
- }
+  private static boolean areSaving(List<Place> places) {
+    boolean any = false;
+    StringJoiner failures = new StringJoiner("; ");
+    for (NodeView node : answering(places)) {
+      for (JsonNode service : node.services()) {
+        any |= service.has(SAVING);
+        if (!service.path(SAVING).asText().isEmpty()) {
+          failures.add("on " + node.place().name() + ", " + service.get(SAVING).asText());
+        }
+      }
+    }
+    if (failures.length() > 0) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "not all nodes have stopped: "
+              + failures
+              + ". Nothing is lost yet. Make room, and those nodes end by themselves; `troupe down --timeout 0` kills them, with what they could not save");
+    }
+    return any;
+  }
 
- private static List<NodeView> answering(List<Place> places) {
+  private static List<NodeView> answering(List<Place> places) {
     return places.isEmpty()
         ? List.of()
         : new StatusClient().ask(places).stream().filter(NodeView::reachable).toList();

@@ -1,12 +1,12 @@
 package dev.troupe.app.ops;
 
-import java.util.function.BooleanSupplier;
 import dev.troupe.app.ops.local.ProcessStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Signals to processes, and whether they are still there. */
 public final class Processes {
@@ -34,16 +34,17 @@ public final class Processes {
    * the time is up.
    *
    * @param getsLonger is asked before that, and may throw to leave them alive
-* @return those that had to be killed
+   * @return those that had to be killed
    */
-  public static List<ProcessHandle> stop(List<ProcessHandle> processes, Duration limit, BooleanSupplier getsLonger) {
- processes.forEach(ProcessHandle::destroy);
+  public static List<ProcessHandle> stop(
+      List<ProcessHandle> processes, Duration limit, BooleanSupplier getsLonger) {
+    processes.forEach(ProcessHandle::destroy);
     wake(processes);
     List<ProcessHandle> stubborn = awaitEnd(processes, limit);
     while (!stubborn.isEmpty() && getsLonger.getAsBoolean()) {
- stubborn = awaitEnd(stubborn, limit);
- }
- stubborn.forEach(ProcessHandle::destroyForcibly);
+      stubborn = awaitEnd(stubborn, limit);
+    }
+    stubborn.forEach(ProcessHandle::destroyForcibly);
     List<ProcessHandle> immortal = awaitEnd(stubborn, KILL_LIMIT);
     if (!immortal.isEmpty()) {
       throw new IllegalStateException("processes that outlive SIGKILL: " + immortal);

@@ -1,10 +1,10 @@
 package dev.troupe.app.vm;
 
-import dev.troupe.app.ops.Waits;
-import dev.troupe.app.ops.NodeStopper;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.ops.NodeStopper;
+import dev.troupe.app.ops.Waits;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.vmft.GuestStatus;
 import dev.troupe.vmft.VmNode;
@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 /** What a node with the role shows of it. */
 final class VmPart implements NodeService.Running {
   /** For copies that neither end nor fail. */
- private static final Duration SAVE_LIMIT = Duration.ofMinutes(4);
+  private static final Duration SAVE_LIMIT = Duration.ofMinutes(4);
 
- private final Optional<String> self;
+  private final Optional<String> self;
   private final VmNode vm;
   private final GuestCalls calls;
   private volatile boolean isSaving;
-private volatile Optional<VmMeters> meters = Optional.empty();
+  private volatile Optional<VmMeters> meters = Optional.empty();
 
   VmPart(String self, VmNode vm, GuestCalls calls) {
     this.self = Optional.of(self);
@@ -58,7 +58,13 @@ private volatile Optional<VmMeters> meters = Optional.empty();
         .reduce((some, next) -> some + ", " + next)
         .map(guests -> guests + "; see `troupe vm list`, and make room, or start or remove them")
         .ifPresent(status::degrade);
-    vm.lackOfRoom().ifPresent(why -> status.degrade("no room is kept for the guests' checkpoints at a stop (" + why + "); make room"));
+    vm.lackOfRoom()
+        .ifPresent(
+            why ->
+                status.degrade(
+                    "no room is kept for the guests' checkpoints at a stop ("
+                        + why
+                        + "); make room"));
     if (isSaving) {
       Optional<String> failure = vm.unwrittenCheckpoint();
       status.details().put(NodeStopper.SAVING, failure.orElse(""));

@@ -1,11 +1,10 @@
 package dev.troupe.app.zk;
 
-import java.util.Optional;
-import dev.troupe.zookeeper.ApacheFolder;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.zookeeper.Acl;
+import dev.troupe.zookeeper.ApacheFolder;
 import dev.troupe.zookeeper.Backup;
 import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.Stat;
@@ -16,6 +15,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,10 +35,15 @@ public final class TreeImport {
    *
    * @param ancestors those of {@code to} that the cluster lacks, the highest first
    * @param openAcl whether each znode becomes open to all
- * @param kinds empty if each znode becomes persistent
+   * @param kinds empty if each znode becomes persistent
    */
   public record Plan(
-      String from, String to, List<String> ancestors, boolean skipUnreadable, boolean openAcl, Optional<ApacheFolder> kinds) {}
+      String from,
+      String to,
+      List<String> ancestors,
+      boolean skipUnreadable,
+      boolean openAcl,
+      Optional<ApacheFolder> kinds) {}
 
   /**
    * What was left out.
@@ -173,9 +178,9 @@ public final class TreeImport {
       content = source.read(session -> session.getData(path));
     }
     Stat stat = own(content.stat());
- if (target.equals("/")) { // versions of 0 leave the cluster's root as it is
- stat = new Stat(0, 0, 0, 0, 0, stat.cversion(), 0, 0, 0, stat.numChildren(), stat.pzxid());
- }
+    if (target.equals("/")) { // versions of 0 leave the cluster's root as it is
+      stat = new Stat(0, 0, 0, 0, 0, stat.cversion(), 0, 0, 0, stat.numChildren(), stat.pzxid());
+    }
     if (!target.equals("/")) {
       warnings.check(target, stat.dataLength(), found.children(), found.acl());
     } else {
@@ -190,14 +195,26 @@ public final class TreeImport {
       }
     }
     boolean isRoot = target.equals("/");
- backup.add(target, content.data(), isRoot ? Acl.OPEN : found.acl(), stat, isRoot ? 0 : storedOwner(path, stat));
+    backup.add(
+        target,
+        content.data(),
+        isRoot ? Acl.OPEN : found.acl(),
+        stat,
+        isRoot ? 0 : storedOwner(path, stat));
   }
 
   private long storedOwner(String path, Stat stat) {
     if (plan.kinds().isEmpty() || path.equals("/")) {
       return 0;
     }
-    return plan.kinds().get().owner(path, stat.czxid(), stat.ctime()).orElseThrow(() -> failure(path, "--source-data lacks it, so it may be one that expires; stop the writers, and name the source's present dataDir and dataLogDir"));
+    return plan.kinds()
+        .get()
+        .owner(path, stat.czxid(), stat.ctime())
+        .orElseThrow(
+            () ->
+                failure(
+                    path,
+                    "--source-data lacks it, so it may be one that expires; stop the writers, and name the source's present dataDir and dataLogDir"));
   }
 
   private String target(String path) {

@@ -182,7 +182,7 @@ class OneNodeTest {
     }
   }
 
-  private static void aFailedRestoreClosesTheStoreUntilItIsGivenUp(StoreClient store, Path other)
+  private void aFailedRestoreClosesTheStoreUntilItIsGivenUp(StoreClient store, Path other)
       throws IOException {
     String config = "--config=" + place().configFile();
     Path tooLong = ofOneKey(1_500_000, Long.MAX_VALUE);
@@ -191,6 +191,7 @@ class OneNodeTest {
     assertThatThrownBy(() -> store.read("GET", "lock")).hasMessageStartingWith("LOADING");
     assertThatThrownBy(() -> store.write("SET", "a", "b")).hasMessageStartingWith("LOADING");
     assertThat(run(3, "status", config)).contains(resume);
+    assertThat(ask("GET", "/health").statusCode()).isEqualTo(503);
     assertThat(troupe(1, "backup", folder.resolve("part"))).contains("has not ended");
     assertThat(run(1, "backup", "" + folder.resolve("parts"), "--only=store", config))
         .contains(resume);

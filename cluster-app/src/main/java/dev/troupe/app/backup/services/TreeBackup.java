@@ -82,7 +82,8 @@ record TreeBackup(Path file, Selection selection, Clients clients) implements Se
                     ? Optional.of(selection.moved(path))
                         .filter(to -> !(resume && live.contains(to)))
                     : Optional.of(path)
-                        .filter(it -> selection.leadsToTarget(it) && !live.contains(it)), selection.equals(Selection.ALL));
+                        .filter(it -> selection.leadsToTarget(it) && !live.contains(it)),
+            selection.equals(Selection.ALL));
       }
       return report(admin.restore(draft.file()), Files.size(file));
     }

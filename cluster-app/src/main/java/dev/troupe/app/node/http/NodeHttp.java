@@ -262,7 +262,7 @@ public final class NodeHttp {
     Stream<String> storeFirst =
         status.services().entrySet().stream()
             .sorted(Comparator.comparing(service -> !service.getKey().equals(StoreNode.ROLE)))
-            .flatMap(service -> service.getValue().problem().stream());
+            .flatMap(service -> service.getValue().illness().stream());
     return health(status.ready(), storeFirst);
   }
 

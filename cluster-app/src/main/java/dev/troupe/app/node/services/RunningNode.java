@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.health.LastChanges;
 import dev.troupe.app.node.health.RestoreKeeper;
 import dev.troupe.app.ops.RestoreMark;
+import dev.troupe.shards.StoreNode;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,12 +34,14 @@ public record RunningNode(
 
   /** The services stay ready, so that {@code up} succeeds and the restore can go on. */
   private NodeStatus withRestore(NodeStatus status) {
-    for (String role : RestoreKeeper.of(system).mark().source().services()) {
+    RestoreMark mark = RestoreKeeper.of(system).mark();
+    for (String role : mark.source().services()) {
       if (status.services().containsKey(role)) {
         status.services().get(role).degrade(RestoreMark.DAMAGE);
       }
     }
-    return status;
+    boolean serves = status.ready() && !mark.closed().contains(StoreNode.ROLE);
+    return new NodeStatus(status.groups(), status.services(), serves);
   }
 
   /** When this node's member of a group last changed. */

@@ -1,7 +1,5 @@
 package dev.troupe.app.zookeeper.cli;
 
-import java.util.ArrayList;
-import dev.troupe.zookeeper.ApacheFolder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
@@ -15,10 +13,12 @@ import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
+import dev.troupe.zookeeper.ApacheFolder;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -82,10 +82,13 @@ final class ZkImportCommand extends ZkBase {
   @Option(
       names = "--source-data",
       paramLabel = "DIR",
-      description = "The dataDir of one of the source's servers, or a copy, and again for a dataLogDir. Only these files tell containers and TTL znodes from others.")
+      description =
+          "The dataDir of one of the source's servers, or a copy, and again for a dataLogDir. Only these files tell containers and TTL znodes from others.")
   private List<Path> folders = new ArrayList<>();
 
-  @Option(names = "--all-persistent", description = "Without --source-data: no copy ever expires, even if its original does.")
+  @Option(
+      names = "--all-persistent",
+      description = "Without --source-data: no copy ever expires, even if its original does.")
   private boolean allPersistent;
 
   @Override
@@ -102,12 +105,13 @@ final class ZkImportCommand extends ZkBase {
     ZkLogin login = new ZkLogin("--source-", auth, sasl);
     ZkTransport transport = ZkTransport.of("--source-", tls, cacert, cert);
     Optional<ApacheFolder> kinds = kinds();
-ZkNodes nodes = zk.nodes();
+    ZkNodes nodes = zk.nodes();
     List<String> ancestors;
     try (ZkConnection cluster = nodes.connect(zk.transport(), zk.login(), zk.limit())) {
       ancestors = TreeImport.missingAncestors(cluster, target);
     }
-    TreeImport.Plan plan = new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl, kinds);
+    TreeImport.Plan plan =
+        new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl, kinds);
     ZkAdmin admin = new ZkAdmin(nodes.first(), zk.auth(), zk.limit(), screen());
     ImportWarnings warnings = ImportWarnings.of(admin);
     try (Draft draft = Draft.temporary()) {
