@@ -37,6 +37,7 @@ public abstract class Call {
   private final long sequence;
   private final long acknowledged;
   String refusal; // set before onFailure, on its thread
+  long readIndex; // set before onReply, on its thread
 
   /** A call that its caller does not number; a retry within its time limit is the client's own. */
   protected Call(Kind kind, byte[] payload) {

@@ -72,8 +72,10 @@ sealed interface ClientMessage extends KryoMessage {
    * Answers to some of a batch of queries.
    *
    * @param first the place in the batch of the first of them
+   * @param state the index of the last entry that they have seen; 0 from a member of 0.6
    */
-  record ReadAnswers(long incarnation, long batch, int first, List<byte[]> replies)
+  @Growing
+  record ReadAnswers(long incarnation, long batch, int first, List<byte[]> replies, long state)
       implements Reply {}
 
   /**

@@ -33,6 +33,7 @@ final class QueryRunner {
   private final Queue<Asked> slow = new ArrayDeque<>();
   private final Queue<Asked> awaitingEntries = new ArrayDeque<>();
   private boolean slowUnderWay;
+  private long slowIndex; // of the state that the slow query under way has captured
   private boolean holdsLongOne;
   private long lookedAtHeld;
   private long appliedIndex;
@@ -56,7 +57,7 @@ final class QueryRunner {
   }
 
   void onRead(ClientMessage.Read read, long timeMillis) {
-    ReplySender replies = replies(read);
+    ReplySender replies = replies(read, appliedIndex);
     long time = Math.max(timeMillis, appliedTime);
     if (Math.abs(time - lookedAtHeld) >= HELD_LOOK_MILLIS) {
       // In an idle group no entry ends a wait, but the client's next asking does.
@@ -91,7 +92,7 @@ final class QueryRunner {
     int answered = 0;
     for (int left = awaitingEntries.size(); left > 0; left--) {
       Asked next = awaitingEntries.remove();
-      ReplySender replies = replies(next.read());
+      ReplySender replies = replies(next.read(), appliedIndex);
       answered += answer(next.read(), next.place(), next.timeMillis(), replies) ? 1 : 0;
       replies.flush();
     }
@@ -129,10 +130,10 @@ final class QueryRunner {
     return false;
   }
 
-  private ReplySender replies(ClientMessage.Read read) {
+  private ReplySender replies(ClientMessage.Read read, long index) {
     int maxBytes = setup.settings().maxAppendBytes();
     return new ReplySender(
-        setup.network(), read.client(), read.incarnation(), maxBytes, () -> appliedIndex);
+        setup.network(), read.client(), read.incarnation(), maxBytes, () -> index);
   }
 
   /** A query that is too much for the state machine harms whoever asks it, and nobody else. */
@@ -152,6 +153,7 @@ final class QueryRunner {
     }
     Asked next = slow.poll();
     slowUnderWay = true;
+    slowIndex = appliedIndex;
     CompletableFuture<byte[]> answer;
     try {
       byte[] query = next.read().queries().get(next.place());
@@ -176,7 +178,7 @@ final class QueryRunner {
     ClientMessage.Read read = answered.query().read();
     int place = answered.query().place();
     if (answered.reply().isPresent()) {
-      ReplySender replies = replies(read);
+      ReplySender replies = replies(read, slowIndex);
       replies.add(read.batch(), place, answered.reply().get());
       replies.flush();
     } else {

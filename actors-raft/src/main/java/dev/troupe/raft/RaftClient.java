@@ -212,7 +212,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         .ifPresent(
             reply -> {
               if (part.query()) {
-                reads.onAnswer(part.number(), part.place(), reply);
+                reads.onAnswer(part.number(), part.place(), reply, part.state());
               } else {
                 writes.onAnswer(new Answer(part.number(), Outcome.REPLY, reply));
               }

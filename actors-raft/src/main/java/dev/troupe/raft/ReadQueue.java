@@ -134,7 +134,8 @@ final class ReadQueue {
     Batch batch = answers.incarnation() == incarnation ? asked.get(answers.batch()) : null;
     if (batch != null) {
       for (int i = 0; i < answers.replies().size(); i++) {
-        onAnswer(answers.batch(), batch, answers.first() + i, answers.replies().get(i));
+        onAnswer(
+            answers.batch(), batch, answers.first() + i, answers.replies().get(i), answers.state());
       }
     }
   }
@@ -148,16 +149,18 @@ final class ReadQueue {
   /**
    * The answer to the question at a place of a batch, be it the latest that it stands in or not.
    */
-  void onAnswer(long number, int place, byte[] reply) {
+  void onAnswer(long number, int place, byte[] reply, long state) {
     Batch batch = asked.get(number);
     if (batch != null) {
-      onAnswer(number, batch, place, reply);
+      onAnswer(number, batch, place, reply, state);
     }
   }
 
-  private void onAnswer(long number, Batch batch, int place, byte[] reply) {
+  private void onAnswer(long number, Batch batch, int place, byte[] reply, long state) {
     if (batch.awaits(place)) {
-      setup.bounds().reply(take(number, batch, place), reply);
+      Call call = take(number, batch, place);
+      call.readIndex = state;
+      setup.bounds().reply(call, reply);
     }
   }
 

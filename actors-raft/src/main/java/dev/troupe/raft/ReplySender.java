@@ -79,7 +79,8 @@ final class ReplySender {
     }
     if (!replies.isEmpty()) {
       network.toClient(
-          client, new ReadAnswers(incarnation, batch, firstReply, List.copyOf(replies)));
+          client,
+          new ReadAnswers(incarnation, batch, firstReply, List.copyOf(replies), state.getAsLong()));
       replies.clear();
     }
     bytes = 0;

@@ -159,7 +159,9 @@ class RaftClientTest {
             .findFirst()
             .orElseThrow();
     byte[] reply = {1};
-    run(new ClientMessage.ReadAnswers(read.incarnation(), read.batch(), 0, List.of(reply, reply)));
+    run(
+        new ClientMessage.ReadAnswers(
+            read.incarnation(), read.batch(), 0, List.of(reply, reply), 1));
     assertThat(log).containsExactly("reply", "reply", "wake");
   }
 

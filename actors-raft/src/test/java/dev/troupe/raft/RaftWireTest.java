@@ -211,7 +211,8 @@ class RaftWireTest {
     samples.put("outcome", ClientMessage.Outcome.OVERTAKEN);
     samples.put("answer", answer);
     samples.put("answers", new ClientMessage.Answers(-77, List.of(answer, answer)));
-    samples.put("read-answers", new ClientMessage.ReadAnswers(-77, 6, 1, bytes));
+    samples.put("read-answers", new ClientMessage.ReadAnswers(-77, 6, 1, bytes, 0));
+    samples.put("read-answers-of-a-state", new ClientMessage.ReadAnswers(-77, 6, 1, bytes, 71));
     samples.put("query-failed", new ClientMessage.QueryFailed(-77, 6, 1));
     samples.put("refusal", ClientMessage.Refusal.BUSY);
     samples.put(

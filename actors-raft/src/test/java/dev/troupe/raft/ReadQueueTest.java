@@ -55,7 +55,11 @@ class ReadQueueTest {
   private void answer(long incarnation, long batch, int first, String... replies) {
     queue.onAnswers(
         new ReadAnswers(
-            incarnation, batch, first, Arrays.stream(replies).map(AppendMachine::bytes).toList()));
+            incarnation,
+            batch,
+            first,
+            Arrays.stream(replies).map(AppendMachine::bytes).toList(),
+            1));
   }
 
   private void refused(long batch, Refusal reason) {

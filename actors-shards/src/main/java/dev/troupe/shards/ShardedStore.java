@@ -246,8 +246,10 @@ public final class ShardedStore implements GroupClient {
       if (Arrays.equals(reply, ShardMachine.NOW_SHARDED)) {
         groups.noteSharded();
         routed.incrementAndGet();
+        CallOutcomes.setReadIndex(call, CallOutcomes.DIVERTED);
         router.tell(new Router.Returned(call));
       } else {
+        CallOutcomes.setReadIndex(call, CallOutcomes.readIndex(this));
         CallOutcomes.reply(call, reply);
       }
       plainEnded();

@@ -30,6 +30,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.params.SetParams;
 
 /** Jedis at voters, and at nodes that forward. */
 @Timeout(240)
@@ -111,6 +112,34 @@ class StoreNodeTest {
     count.addAndGet(50);
   }
 
+  /** A read of a key that is due waits for its removal, while the reads behind it could run. */
+  private static void assertReadsInOrder(Jedis reader, Jedis writer) {
+    writer.set("version", "0");
+    var writing =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; i < 600; i++) {
+                if (i % 3 == 0) {
+                  writer.set("due", "x", SetParams.setParams().px(1));
+                }
+                writer.incr("version");
+              }
+            },
+            task -> new Thread(task).start());
+    while (!writing.isDone()) {
+      List<Response<List<String>>> replies = new ArrayList<>();
+      try (Pipeline pipeline = reader.pipelined()) {
+        for (int i = 0; i < 6; i++) {
+          replies.add(pipeline.mget("version", i % 2 == 0 ? "due" : "none"));
+        }
+      }
+      assertThat(replies.stream().map(reply -> Long.valueOf(reply.get().get(0))).toList())
+          .isSorted();
+    }
+    writing.join();
+    writer.del("version", "due");
+  }
+
   private void awaitLeaderAsMaster(int sentinelPort) {
     await(
         () -> {
@@ -139,6 +168,7 @@ class StoreNodeTest {
     client("w1").sendCommand(Protocol.Command.SUBSCRIBE, "news");
     Jedis voter = client("n1");
     await(() -> assertThat(voter.pubsubNumSub("news")).containsEntry("news", 1L));
+    assertReadsInOrder(forwarded, voter);
     String first = leader();
     int sentinel = store("w1").listenAsSentinel(0);
     awaitLeaderAsMaster(sentinel);
@@ -154,6 +184,7 @@ class StoreNodeTest {
     await(() -> assertThat(sharded.placement().transfers()).isEqualTo(List.of()));
     assertThat(sharded.owner(Shards.of(new byte[] {'a'})))
         .isNotEqualTo(sharded.owner(Shards.of(new byte[] {'b'})));
+    assertReadsInOrder(forwarded, client("n1"));
     String second = await(() -> sharded.leader("kv2").orElseThrow());
     countThrough(forwarded, () -> cluster.crash(second));
     assertAtomic(forwarded);

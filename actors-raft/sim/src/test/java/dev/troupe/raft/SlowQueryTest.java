@@ -95,6 +95,10 @@ class SlowQueryTest {
       assertThat(later.ends).containsExactly("1");
       await(group, slow);
       assertThat(slow.ends).as("of the state when it was begun").containsExactly("slowly 0");
+      assertThat(slow.readIndex)
+          .isPositive()
+          .isEqualTo(quick.readIndex)
+          .isLessThan(later.readIndex);
     }
   }
 
@@ -128,6 +132,7 @@ class SlowQueryTest {
       asked.forEach(call -> await(group, call));
       assertThat(asked.stream().map(call -> call.ends.get(0)))
           .containsExactly("0", "0", "1", "0", "1", "0");
+      assertThat(asked.get(2).readIndex).isGreaterThan(asked.get(3).readIndex);
     }
   }
 

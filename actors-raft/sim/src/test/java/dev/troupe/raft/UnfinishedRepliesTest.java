@@ -59,7 +59,7 @@ class UnfinishedRepliesTest {
     sendFirstPart(asked());
     Read again = asked();
     group.sendToClient(
-        "n2", new ReadAnswers(again.incarnation(), again.batch(), 0, List.of(new byte[] {1})));
+        "n2", new ReadAnswers(again.incarnation(), again.batch(), 0, List.of(new byte[] {1}), 1));
     group.sim.runUntil("forgotten", () -> group.parts.size() == 0, SOON);
     assertThat(query.ends).hasSize(1);
     assertThat(other.ends).isEmpty();

@@ -60,6 +60,7 @@ final class Front {
   volatile LoadingGate gate = LoadingGate.open();
   volatile Census census = NO_PEERS;
   volatile ClientPort sockets;
+  volatile int maxEntryBytes = Integer.MAX_VALUE;
   volatile int port;
   volatile int slotsPort;
   volatile int sentinelPort;

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
  * travels, so that the commands of one connection take effect in their order:
  *
  * <ul>
- *   <li>queries alone, with nothing in the log outstanding: by ReadIndex;
+ *   <li>queries alone, with nothing in the log outstanding: by ReadIndex, in a {@link ReadOrder};
  *   <li>queries in one batch with commands, or behind commands that are outstanding: through the
  *       log, like these;
  *   <li>commands behind reads that are outstanding: held here until these are answered, as a read
@@ -60,6 +60,7 @@ final class Pipeline {
   private final List<Item> batch = new ArrayList<>(0);
   private final ArrayDeque<Owed> owed = new ArrayDeque<>(1);
   private final List<RedisCall> held = new ArrayList<>(0);
+  private final ReadOrder order = new ReadOrder();
   private boolean batchHasCommands;
   private int batchBulky;
   private int reads; // submitted as such, reply not taken yet
@@ -132,6 +133,7 @@ final class Pipeline {
   /** False if the connection should be read from no more until replies have left. */
   boolean hasRoom() {
     return !inputWaits
+        && !order.isRepeating()
         && !isWaiting()
         && batch.size() + owed.size() < settings.maxOutstandingCommands()
         && commandBytes < settings.maxOutstandingBytes()
@@ -300,6 +302,10 @@ final class Pipeline {
       return ready.reply();
     }
     RedisCall call = (RedisCall) head;
+    if (call.kind() == Call.Kind.READ && call.failure() == null && !order.accept(call)) {
+      group.submit(order.askAgain(owed));
+      return null;
+    }
     boolean silent = call.request().isSilent();
     byte[] reply = call.failure() == null ? take(call) : silent ? null : takeFailure(call);
     if (reply == null) {
@@ -344,10 +350,10 @@ final class Pipeline {
   }
 
   private void settle(RedisCall call) {
-    if (call.kind() == Call.Kind.READ) {
-      reads--;
-    } else {
+    if (call.kind() != Call.Kind.READ) {
       logCalls--;
+    } else if (--reads == 0) {
+      order.reset();
     }
     forget(call.request());
     commandLeft(call.request());

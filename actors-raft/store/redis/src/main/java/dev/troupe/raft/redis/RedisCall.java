@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.kv.keyspace.OfSlots;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
@@ -25,6 +26,7 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   private final int failuresBefore;
   private volatile long expected;
   private volatile Object outcome;
+  int round; // of ReadOrder, in which it was last asked
 
   /**
    * @param expected bytes that the reply may have, counted in the budget until it is there
@@ -119,6 +121,16 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   void fail(CallFailure failure) {
     onFailure(failure);
     pipeline.waker().run();
+  }
+
+  /** Drops the reply to a read, so that it can be submitted again within its time. */
+  void reopen() {
+    int size = reply().length;
+    pipeline.replyLeft(size);
+    expected = Budget.counted(size);
+    pipeline.expect(expected);
+    CallOutcomes.setReadIndex(this, CallOutcomes.NO_INDEX);
+    outcome = null;
   }
 
   /** Nobody waits for it any more. */

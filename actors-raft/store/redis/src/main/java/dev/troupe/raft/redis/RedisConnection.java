@@ -172,6 +172,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (!client.wantsReply()) {
       request.silence();
     }
+    if (request.payload.length > front.maxEntryBytes) {
+      request.travelsInParts();
+    }
     request.countIn(
         executing,
         client.lastCommand.equals("exec")

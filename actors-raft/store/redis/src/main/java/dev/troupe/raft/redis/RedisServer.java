@@ -8,6 +8,7 @@ import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.RaftSettings;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
@@ -135,6 +136,7 @@ public final class RedisServer {
       Consumer<ChannelPipeline> between) {
     Front front = new Front(group, settings, limits, usage, status, removed);
     front.awaitLoading();
+    front.maxEntryBytes = RaftSettings.of(system.settings().config()).maxCommandBytes();
     front.clusterVersion = ClusterVersion.get(system)::current;
     Supplier<Loops> loops =
         () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);

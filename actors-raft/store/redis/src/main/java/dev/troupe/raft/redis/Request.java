@@ -40,6 +40,7 @@ final class Request implements Pipeline.Item {
   private IntPredicate slots = slot -> true;
   private boolean resp2;
   private boolean silent;
+  private boolean inParts;
   private Stats.OfCommand stats;
   private UnaryOperator<byte[]> refusals = UnaryOperator.identity();
 
@@ -167,6 +168,11 @@ final class Request implements Pipeline.Item {
     silent = true;
   }
 
+  /** It is too large for one message, so even a query goes through the log. */
+  void travelsInParts() {
+    inParts = true;
+  }
+
   boolean isSilent() {
     return silent;
   }
@@ -189,7 +195,7 @@ final class Request implements Pipeline.Item {
 
   /** True if it must go through the log. */
   boolean isCommand() {
-    return !query || session != Call.NO_SESSION;
+    return !query || inParts || session != Call.NO_SESSION;
   }
 
   /** True if nobody can tell whether it was executed, and nobody needs to: it may be repeated. */

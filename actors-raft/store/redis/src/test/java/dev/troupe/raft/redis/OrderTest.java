@@ -74,6 +74,14 @@ class OrderTest {
   }
 
   @Test
+  void queriesAroundOneThatTravelsInPartsGoThroughTheLog() {
+    redis.front.maxEntryBytes = 100;
+    redis.group.record();
+    client.commands("GET a", "GET " + "k".repeat(100), "GET a").replies(3);
+    assertThat(redis.group.kinds()).hasSize(3).containsOnly(Call.Kind.WRITE);
+  }
+
+  @Test
   void queriesBehindAnOutstandingWriteGoThroughTheLog() {
     redis.group.record();
     redis.group.pause();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.FakeOutcomes;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.KvCommand;
@@ -14,6 +15,7 @@ import dev.troupe.testing.Await;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -145,6 +147,103 @@ class PipelineTest {
     assertThat(poll()).isNull();
     assertThat(submitted).hasSize(4);
     assertThat(submitted.get(3).kind()).isEqualTo(Call.Kind.WRITE);
+  }
+
+  /** Answers a read from the state at an index, with that index. */
+  private void answerAt(int call, long index) {
+    CallOutcomes.setReadIndex(submitted.get(call), index);
+    answer(call, Resp.simple(Long.toString(index)));
+  }
+
+  private List<String> pollAll() {
+    List<String> replies = new ArrayList<>();
+    for (String reply = poll(); reply != null; reply = poll()) {
+      replies.add(reply);
+    }
+    return replies;
+  }
+
+  @Test
+  void readsThatRanInTheirOrderAreAskedOnce() {
+    batch(get(), get(), get());
+    answerAt(2, 6);
+    answerAt(1, 5);
+    answerAt(0, 5);
+    assertThat(pollAll()).containsExactly("+5", "+5", "+6");
+    assertThat(submitted).hasSize(3);
+  }
+
+  @Test
+  void readsThatOvertookAnEarlierOneAreAskedAgainBeforeTheWriteBehindThem() {
+    batch(get(), get(), get());
+    batch(set());
+    answerAt(1, 5);
+    answerAt(2, 5);
+    answerAt(0, 6);
+    assertThat(pollAll()).containsExactly("+6");
+    assertThat(submitted.subList(3, submitted.size())).isEqualTo(submitted.subList(1, 3));
+    assertThat(pipeline.hasRoom()).isFalse();
+    answerAt(3, 7);
+    answerAt(4, 7);
+    assertThat(pollAll()).containsExactly("+7", "+7");
+    assertThat(submitted.get(5).kind()).isEqualTo(Call.Kind.WRITE);
+    assertThat(pipeline.hasRoom()).isTrue();
+  }
+
+  /** At a store's first join, the router gets such a read after later ones. */
+  @Test
+  void aDivertedReadIsAskedAgainWithAllBehindIt() {
+    batch(get(), get());
+    answerAt(0, CallOutcomes.DIVERTED);
+    assertThat(pollAll()).isEmpty();
+    answer(1);
+    answer(2);
+    assertThat(pollAll()).containsExactly("+OK");
+    answer(3);
+    assertThat(pollAll()).containsExactly("+OK");
+    assertThat(submitted).hasSize(4);
+  }
+
+  @Test
+  void slowReadsAmongQuickOnesRunAtMostTwice() {
+    for (int i = 0; i < 10; i++) {
+      batch(Request.of(KvOp.KEYS, KvCommand.encode(KvOp.KEYS, new byte[] {'*'})), get());
+    }
+    long index = 0;
+    List<String> replies = new ArrayList<>();
+    for (int from = 0; from < submitted.size(); replies.addAll(pollAll())) {
+      long quick = ++index;
+      for (; from < submitted.size(); from++) {
+        answerAt(from, KvCommand.op(submitted.get(from).payload()) == KvOp.KEYS ? ++index : quick);
+      }
+    }
+    assertThat(replies.stream().map(Long::valueOf).toList()).hasSize(20).isSorted();
+    assertThat(submitted).hasSizeLessThanOrEqualTo(40);
+  }
+
+  @Test
+  void readsNeverGoBackInWhateverOrderTheyRun() {
+    for (int seed = 0; seed < 200; seed++) {
+      Random random = new Random(seed);
+      List<Integer> open = new ArrayList<>();
+      List<String> replies = new ArrayList<>();
+      int seen = submitted.size();
+      long index = 1;
+      for (int sent = 0; replies.size() < 20; replies.addAll(pollAll())) {
+        if (sent < 20 && pipeline.hasRoom() && random.nextBoolean()) {
+          batch(get());
+          sent++;
+        }
+        while (seen < submitted.size()) {
+          open.add(seen++);
+        }
+        if (!open.isEmpty() && random.nextInt(3) == 0) {
+          index += random.nextInt(2);
+          answerAt(open.remove(random.nextInt(open.size())), index);
+        }
+      }
+      assertThat(replies.stream().map(Long::valueOf).toList()).as("seed %d", seed).isSorted();
+    }
   }
 
   /** However long it was held: its time began when it came in. */
