@@ -46,7 +46,8 @@ old=$(ann mr streaming --background --key night --env "TOKEN=$secret" --mapper '
 signal KILL m3
 check 3 'lines are missing: n3' admin audit
 check 0 '' admin users remove ann
-check 0 'can read what is in /home/ann' admin users add ann --write mapreduce,gfs:/home/ann --login second.login
+check 1 'gfs:/home/ann has files' admin users add ann --write mapreduce,gfs:/home/ann
+check 0 'can read what is in /home/ann' admin users add ann --write mapreduce,gfs:/home/ann --with-files --login second.login
 cp desk/second.login laptop/
 start 3
 check 0 '' bob login second.login

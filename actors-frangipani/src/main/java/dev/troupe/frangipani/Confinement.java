@@ -7,7 +7,7 @@ import dev.troupe.net.users.Login;
  * Keeps an operation within a user's folders. It checks resolved paths inside the transaction, so
  * neither a link nor a concurrent rename leads out of them.
  */
-record Confinement(Login user) {
+record Confinement(Login user, Ownership ownership) {
   private static final String SYSTEM = "frangipani";
 
   /** The directories on the way to the user's folders are visible, and show only that way. */

@@ -149,7 +149,7 @@ public final class FrangipaniClient {
    */
   @InternalApi
   public FrangipaniClient confinedTo(Login user) {
-    return new FrangipaniClient(this, new Confinement(user));
+    return new FrangipaniClient(this, new Confinement(user, Ownership.of(user)));
   }
 
   /** For backups. It grants nothing new, since each workstation may change every permission. */
@@ -188,11 +188,11 @@ public final class FrangipaniClient {
   }
 
   public CompletionStage<FileStatus> stat(String path, boolean followLink) {
-    return run(path, tx -> Lookup.ofFile(tx, path, followLink, Mode.SHARED).existing().status());
+    return run(path, tx -> tx.status(Lookup.ofFile(tx, path, followLink, Mode.SHARED).existing()));
   }
 
   public CompletionStage<FileStatus> stat(OpenFile file) {
-    return run(file.path, tx -> tx.inode(file, Mode.SHARED).status());
+    return run(file.path, tx -> tx.status(tx.inode(file, Mode.SHARED)));
   }
 
   public CompletionStage<Void> setAttributes(

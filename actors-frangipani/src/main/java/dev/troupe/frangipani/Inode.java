@@ -88,6 +88,10 @@ final class Inode extends Metadata {
   }
 
   FileStatus status() {
+    return status(uid);
+  }
+
+  FileStatus status(int shownUid) {
     return new FileStatus(
         number(),
         generation,
@@ -95,7 +99,7 @@ final class Inode extends Metadata {
         links,
         size,
         mode,
-        uid,
+        shownUid,
         gid,
         created,
         modified,

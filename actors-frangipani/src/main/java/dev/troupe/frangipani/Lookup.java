@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
  *
  * @param path as it was given; for a confined user resolved, so that a handle can be checked later
  * @param directories from the root to the one that has the name; none for the root itself
+ * @param confinement null unless the operation is a confined user's
  * @param inode null if the last name is not there
  * @param endsInSlash the path does, or the target of its last link. It then names only a directory
  *     (POSIX, "Pathname Resolution")
@@ -24,7 +25,8 @@ record Lookup(
     String name,
     Inode inode,
     boolean endsInSlash,
-    boolean privileged) {
+    boolean privileged,
+    Confinement confinement) {
   static final int MAX_PATH = 4096;
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_LINKS = 40;
@@ -85,7 +87,7 @@ record Lookup(
       confinement.require(
           known, at, parentIntent == Mode.EXCLUSIVE || intent == Mode.EXCLUSIVE, path);
     }
-    return new Lookup(known, directories, name, at, endsInSlash, tx.isPrivileged());
+    return new Lookup(known, directories, name, at, endsInSlash, tx.isPrivileged(), confinement);
   }
 
   /** One step, for a kernel, which walks paths and checks permissions itself. */
@@ -101,7 +103,7 @@ record Lookup(
     }
     DirectoryEntry entry = Directory.find(tx, directory, name);
     Inode child = entry == null ? null : tx.inode(entry, intent);
-    return new Lookup(name, List.of(directory), name, child, false, true);
+    return new Lookup(name, List.of(directory), name, child, false, true, null);
   }
 
   private static void requireSearchable(Transaction tx, Inode directory, String path) {
@@ -159,7 +161,12 @@ record Lookup(
           path, "a name has no NUL, and a lone surrogate only for a byte that is not UTF-8");
     }
     Inode parent = directories.get(directories.size() - 1);
-    if (!privileged) {
+    if (confinement != null) {
+      confinement.ownership().require(parent, Inode.WRITE, path);
+      if (inode != null) {
+        confinement.ownership().requireRemoval(parent, inode, path);
+      }
+    } else if (!privileged) {
       parent.require(Inode.WRITE, path);
     }
     return parent;

@@ -20,6 +20,9 @@ final class NameRules {
     tx.writer().requireRoom(place.path());
     Inode made = tx.writer().allocator().allocate(tx, place.path());
     made.begin(kind, tx.version(), mode, tx.now());
+    if (tx.confinement() != null) {
+      tx.confinement().ownership().made(parent, made);
+    }
     if (made.isDirectory()) {
       tx.put(new Bucket(Layout.bucket(made.number(), 0)));
     }
@@ -150,7 +153,7 @@ final class NameRules {
     if (entry == null) {
       throw Reason.NOT_FOUND.at(path);
     }
-    return tx.inode(entry, Mode.SHARED).status();
+    return tx.status(tx.inode(entry, Mode.SHARED));
   }
 
   private static Optional<Inode> unlessDeleted(Transaction tx, DirectoryHandle handle) {
@@ -158,7 +161,8 @@ final class NameRules {
         .filter(inode -> inode.isDirectory() && inode.generation == handle.generation);
   }
 
-  static void set(Transaction tx, Inode inode, Attributes wanted) {
+  static void set(Transaction tx, Inode inode, Attributes asked) {
+    Attributes wanted = tx.permitted(inode, asked);
     Inode edited = changed(tx, inode);
     edited.mode = Objects.requireNonNullElse(wanted.mode(), inode.mode) & 07777;
     edited.uid = Objects.requireNonNullElse(wanted.uid(), inode.uid);

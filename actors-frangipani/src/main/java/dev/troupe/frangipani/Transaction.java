@@ -67,9 +67,22 @@ final class Transaction {
   }
 
   void require(Inode inode, int permission, String path) {
-    if (!privileged) {
+    if (confinement != null) {
+      confinement.ownership().require(inode, permission, path);
+    } else if (!privileged) {
       inode.require(permission, path);
     }
+  }
+
+  FileStatus status(Inode inode) {
+    return confinement == null
+        ? inode.status()
+        : inode.status(confinement.ownership().shownUid(inode));
+  }
+
+  /** The change of attributes that the operation's user may make. */
+  Attributes permitted(Inode inode, Attributes wanted) {
+    return confinement == null ? wanted : confinement.ownership().permitted(inode, wanted, subject);
   }
 
   List<Need> needs() {

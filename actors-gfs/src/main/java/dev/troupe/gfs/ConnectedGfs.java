@@ -42,16 +42,41 @@ final class ConnectedGfs extends NamespaceCalls {
 
   private final ActorSystem<?> system;
   private final Asks client;
+  private final ClientSettings settings;
   private final Reads reads;
   private final Writes writes;
   private final ObjectStore objects;
 
   ConnectedGfs(ActorSystem<?> system, GfsClientWorld world) {
+    this(system, new Asks(system, world), world.settings());
+  }
+
+  private ConnectedGfs(ActorSystem<?> system, Asks client, ClientSettings settings) {
     this.system = system;
-    this.client = new Asks(system, world);
+    this.client = client;
+    this.settings = settings;
     this.reads = new Reads(client);
     this.writes = new Writes(client);
-    this.objects = new ObjectClient(system, reads::read, writes, world.settings().renewDraft());
+    this.objects = new ObjectClient(system, reads::read, writes, settings.renewDraft());
+  }
+
+  @Override
+  public Gfs onBehalfOf(Requester requester) {
+    return new ConnectedGfs(system, client.onBehalfOf(requester), settings);
+  }
+
+  @Override
+  public CompletionStage<Done> checkWrite(String path) {
+    if (!client.requester().checked()) {
+      return super.checkWrite(path);
+    }
+    return change(
+            path, (self, id) -> new GfsMessage.Stat(self, id, path, false, false, false, true))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof GfsException no && no.why() == Refusal.NOT_FOUND
+                    ? super.checkWrite(path)
+                    : CompletableFuture.failedStage(failure));
   }
 
   @Override
@@ -61,7 +86,7 @@ final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   CompletionStage<Answer> askMaster(String path, BiFunction<Address, Long, MasterRequest> request) {
-    return client.call(path, replyTo -> new GfsClient.Ask(path, request, replyTo));
+    return client.askMaster(path, request);
   }
 
   @Override
@@ -251,7 +276,8 @@ final class ConnectedGfs extends NamespaceCalls {
 
   @Override
   public Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options) {
-    return writes.sink(session -> new GfsClient.BeginWrite(session, path, options));
+    return writes.sink(
+        session -> new GfsClient.BeginWrite(session, path, options, client.requester()));
   }
 
   @Override

@@ -4,8 +4,8 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 
 /**
- * What GFS keeps of a file or folder for programs that expect it, such as Hadoop's. GFS itself
- * checks none of it.
+ * The owner and mode of a file or folder, which hold for the cluster's users, and what else Hadoop
+ * expects. A client at the data port is not held to them.
  *
  * @param owner empty if none was set
  * @param group empty if none was set

@@ -64,6 +64,21 @@ public record FileStatus(
         0);
   }
 
+  @InternalApi
+  public FileStatus withAttributes(FileAttributes other) {
+    return new FileStatus(
+        path,
+        fileId,
+        kind,
+        length,
+        chunks,
+        chunkSize,
+        replication,
+        modifiedMillis,
+        other,
+        originId);
+  }
+
   @Defaults
   static FileStatus defaults() {
     return new FileStatus("", 0, FileKind.FOLDER, 0, 0, 0, 0, 0);

@@ -383,6 +383,22 @@ public interface Gfs extends AutoCloseable {
   @InternalApi
   CompletionStage<Balancing> balance(int percent);
 
+  /**
+   * The same client for a user, whose requests the master holds to the owners and modes of files.
+   * Left to the caller are {@link #append}, {@link #appendTo} and {@link #truncate}, for which
+   * there is {@link #checkWrite}, and the mode of a {@link FileStatus} that it reads.
+   */
+  @InternalApi
+  default Gfs onBehalfOf(Requester requester) {
+    throw new UnsupportedOperationException("onBehalfOf");
+  }
+
+  /** Fails if the user may not write the file or folder, or may not make a missing one. */
+  @InternalApi
+  default CompletionStage<Done> checkWrite(String path) {
+    return CompletableFuture.completedFuture(Done.getInstance());
+  }
+
   /** Views the files as S3's objects. */
   @InternalApi
   default ObjectStore objects() {

@@ -26,7 +26,13 @@ public final class GfsException extends RuntimeException {
    * @param text the reason, for people; the message names the path too
    */
   public GfsException(Refusal why, String path, String text) {
-    this(new Parts(why, path, message(path, text), false, false));
+    this(
+        new Parts(
+            why,
+            path,
+            message(path, text),
+            false,
+            why == Refusal.BAD_REQUEST && text.contains(RefusalTexts.DENIED)));
   }
 
   /** A failure as it travels to another process. */

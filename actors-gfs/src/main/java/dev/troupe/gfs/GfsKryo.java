@@ -198,6 +198,7 @@ public final class GfsKryo implements KryoModule {
     table.add(70_182, AttributeMessage.QuotaListing.class);
     table.add(70_183, GfsEvent.QuotaSet.class);
     table.add(70_184, GfsEvent.FolderCharged.class);
+    table.add(70_190, Requester.class);
   }
 
   private static void registerPacks(KryoTable table) {

@@ -57,12 +57,21 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   non-sealed interface FurtherRequest extends MasterRequest {}
 
-  /** Several requests of one client, each of which is done and answered by itself. */
+  /**
+   * Several requests of one client, each of which is done and answered by itself.
+   *
+   * @param requesters one for each request, or none
+   */
   @InternalApi
-  record Requests(List<MasterRequest> all) implements ToMaster {
+  @Growing
+  record Requests(List<MasterRequest> all, List<Requester> requesters) implements ToMaster {
     /** Refuses nulls, so that such a message is dropped when it is read. */
     public Requests {
       all = List.copyOf(all);
+      requesters = List.copyOf(requesters);
+      if (!requesters.isEmpty() && requesters.size() != all.size()) {
+        throw new IllegalArgumentException("a request lacks its requester");
+      }
     }
   }
 
@@ -612,6 +621,7 @@ public sealed interface GfsMessage extends KryoMessage {
    *     chunks, which saves a reader a trip
    * @param wantsMetadata whether the master is to answer by {@code ObjectFound}
    * @param wantsPacking whether a master that packs small files is to answer by {@code Packing}
+   * @param wantsWrite whether the master is to refuse a user who may not write at the path
    */
   @InternalApi
   @Growing
@@ -621,8 +631,15 @@ public sealed interface GfsMessage extends KryoMessage {
       String path,
       boolean wantsPlaces,
       boolean wantsMetadata,
-      boolean wantsPacking)
+      boolean wantsPacking,
+      boolean wantsWrite)
       implements MasterRequest {
+
+    /** For a reader. */
+    public Stat(
+        Address replyTo, long id, String path, boolean places, boolean metadata, boolean packing) {
+      this(replyTo, id, path, places, metadata, packing, false);
+    }
 
     /** For the status alone. */
     public Stat(Address replyTo, long id, String path) {

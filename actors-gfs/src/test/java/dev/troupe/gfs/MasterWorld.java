@@ -14,6 +14,7 @@ import dev.troupe.gfs.master.BatchQueue;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
@@ -111,7 +112,7 @@ public final class MasterWorld implements AutoCloseable {
   }
 
   void tell(MasterRequest request) {
-    tellMaster(request);
+    tellMaster(OnBehalf.bundled(List.of(request)));
   }
 
   void tellMaster(GfsMessage.ToMaster message) {

@@ -26,6 +26,8 @@ import org.apache.sshd.scp.client.ScpClientCreator;
 import org.apache.sshd.sftp.client.SftpClient;
 import org.apache.sshd.sftp.client.SftpClient.OpenMode;
 import org.apache.sshd.sftp.client.SftpClientFactory;
+import org.apache.sshd.sftp.common.SftpConstants;
+import org.apache.sshd.sftp.common.SftpException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,6 +134,56 @@ class SftpUsersTest {
     assertThat(loginWith(PUBLIC).canonicalPath(".")).isEqualTo("/public");
     assertThat(loginWith(Right.parse("frangipani:/missing", false)).canonicalPath("."))
         .isEqualTo("/");
+  }
+
+  @Test
+  void aModeHoldsAgainstOtherUsersOfTheFolder() throws IOException {
+    Right team = Right.parse("frangipani:/team", true);
+    port.users.update(List.of(User.of("ann", "anns", team), User.of("bob", "bobs", team)));
+    SftpClient ann = sftpOf("ann");
+    SftpClient bob = sftpOf("bob");
+    for (String directory : List.of("own", "tmp", "shared")) {
+      ann.mkdir(directory);
+    }
+    ann.setStat("own", new SftpClient.Attributes().perms(0700));
+    Files.setAttribute(files.getPath("/team/tmp"), "unix:mode", 01777);
+    for (String file : List.of("secret", "notes", "own/f", "tmp/f", "shared/f")) {
+      ann.write(file).close();
+    }
+    ann.setStat("secret", new SftpClient.Attributes().perms(0660));
+    ann.setStat("notes", new SftpClient.Attributes().perms(0644));
+    List<ThrowingCallable> refused =
+        List.of(
+            () -> bob.open("secret"),
+            () -> bob.open("notes", OpenMode.Write),
+            () -> bob.open("own/f"),
+            () -> bob.openDir("own"),
+            () -> bob.rename("own/f", "taken"),
+            () -> bob.remove("tmp/f"),
+            () -> bob.setStat("secret", new SftpClient.Attributes().perms(0666)),
+            () -> bob.setStat("secret", new SftpClient.Attributes().owner(0, 0)),
+            () -> ann.setStat("secret", new SftpClient.Attributes().owner(7, 0)));
+    for (ThrowingCallable call : refused) {
+      assertThatThrownBy(call)
+          .isInstanceOfSatisfying(
+              SftpException.class,
+              no -> assertThat(no.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED));
+    }
+    bob.open("notes").close();
+    bob.write("shared/f").close();
+    bob.write("shared/g").close();
+    ann.write("secret").close();
+    ann.remove("tmp/f");
+    assertThat(ann.stat("secret").getUserId()).isZero();
+    assertThat(bob.stat("secret").getUserId()).isNotZero();
+  }
+
+  private static SftpClient sftpOf(String user) throws IOException {
+    ClientSession session =
+        port.client.connect(user, "127.0.0.1", port.server.port()).verify().getSession();
+    session.addPasswordIdentity(user + "s");
+    session.auth().verify();
+    return SftpClientFactory.instance().createSftpClient(session);
   }
 
   @Test

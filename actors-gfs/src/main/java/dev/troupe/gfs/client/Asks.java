@@ -3,13 +3,20 @@ package dev.troupe.gfs.client;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.Requester;
+import dev.troupe.gfs.protocol.OnBehalf;
+import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -26,13 +33,18 @@ public final class Asks {
   private final Duration longest;
   private final Executor callbacks;
 
-  private final Set<OpenCall<?>> calls = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean ended;
+  private final Set<OpenCall<?>> calls;
+  private final AtomicBoolean ended;
+  private final AtomicLong sessions;
+  private final Requester requester;
 
   /** Starts the client. */
   public Asks(ActorSystem<?> system, GfsClientWorld world) {
     this.system = system;
+    this.calls = ConcurrentHashMap.newKeySet();
+    this.ended = new AtomicBoolean();
+    this.sessions = new AtomicLong();
+    this.requester = Requester.NONE;
     this.callbacks = system.executionContext();
     this.settings = world.settings();
     this.client =
@@ -42,6 +54,40 @@ public final class Asks {
             Props.empty());
     // The client itself keeps the time limit, for each piece from the moment when its turn comes.
     this.longest = settings.timeLimit().multipliedBy(settings.writeWindow() + 2L);
+  }
+
+  private Asks(Asks shared, Requester requester) {
+    this.system = shared.system;
+    this.settings = shared.settings;
+    this.client = shared.client;
+    this.longest = shared.longest;
+    this.callbacks = shared.callbacks;
+    this.calls = shared.calls;
+    this.ended = shared.ended;
+    this.sessions = shared.sessions;
+    this.requester = requester;
+  }
+
+  /** Shares the client. */
+  public Asks onBehalfOf(Requester user) {
+    return new Asks(this, user);
+  }
+
+  /** A number that no other write of the client has, whoever its user is. */
+  long nextSession() {
+    return sessions.incrementAndGet();
+  }
+
+  public Requester requester() {
+    return requester;
+  }
+
+  public CompletionStage<GfsMessage.Answer> askMaster(
+      String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
+    return call(
+        path,
+        replyTo ->
+            new GfsClient.Ask(path, request.andThen(it -> OnBehalf.of(requester, it)), replyTo));
   }
 
   public void tell(GfsClient.Command command) {
@@ -60,7 +106,7 @@ public final class Asks {
       String path, Function<Consumer<StatusReply<T>>, GfsClient.Command> command) {
     OpenCall<T> call = new OpenCall<>(path);
     calls.add(call);
-    if (ended) {
+    if (ended.get()) {
       call.giveUp();
     } else {
       client.tell(command.apply(call::answer));
@@ -69,7 +115,7 @@ public final class Asks {
   }
 
   private void end() {
-    ended = true;
+    ended.set(true);
     calls.forEach(OpenCall::giveUp);
   }
 

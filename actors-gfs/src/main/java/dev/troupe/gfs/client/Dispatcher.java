@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.client.GfsClient.Append;
 import dev.troupe.gfs.client.GfsClient.Ask;
@@ -158,21 +159,23 @@ final class Dispatcher {
   }
 
   private Behavior<Command> onBeginWrite(BeginWrite begin) {
-    writes.put(begin.session(), newFile(begin.path(), begin.options(), false, true));
+    writes.put(begin.session(), newFile(begin.path(), begin.options(), false, true, begin.by()));
     return Behaviors.same();
   }
 
   private Behavior<Command> onBeginDraft(BeginDraft begin) {
-    writes.put(begin.session(), newFile(begin.path(), begin.options(), true, begin.mayPack()));
+    writes.put(
+        begin.session(),
+        newFile(begin.path(), begin.options(), true, begin.mayPack(), Requester.NONE));
     return Behaviors.same();
   }
 
   private FileWrite newFile(
-      String path, WriteOptions options, boolean staysDraft, boolean mayPack) {
+      String path, WriteOptions options, boolean staysDraft, boolean mayPack, Requester by) {
     if (mayPack && world.settings().packedBytes() > 0) {
-      return new SmallWrite(sessions, packs, path, options, staysDraft);
+      return new SmallWrite(sessions, packs, path, options, staysDraft, by);
     }
-    WriteSession session = sessions.create(path, options);
+    WriteSession session = sessions.create(path, options).publishedBy(by);
     session.begin(staysDraft, sessions.nanos());
     return session;
   }

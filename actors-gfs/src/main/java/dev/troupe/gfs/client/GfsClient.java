@@ -6,6 +6,7 @@ import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
@@ -35,7 +36,8 @@ public final class GfsClient {
    *
    * @param session names it in what follows; any number that no other write has
    */
-  public record BeginWrite(long session, String path, WriteOptions options) implements Command {}
+  public record BeginWrite(long session, String path, WriteOptions options, Requester by)
+      implements Command {}
 
   /**
    * The next bytes, at most {@code GfsLimits.PIECE}; answered when all replicas have them, or at

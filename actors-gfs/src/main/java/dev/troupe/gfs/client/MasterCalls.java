@@ -11,6 +11,7 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.RefusalTexts;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.ResendBackoff;
@@ -103,9 +104,7 @@ final class MasterCalls {
   /** A request that is repeated goes alone, so one that cannot be sent holds up no other twice. */
   void sendWaiting() {
     if (!waiting.isEmpty()) {
-      world
-          .network()
-          .send(address, waiting.size() == 1 ? waiting.get(0) : new GfsMessage.Requests(waiting));
+      world.network().send(address, OnBehalf.bundled(waiting));
       waiting.clear();
     }
   }
@@ -154,7 +153,7 @@ final class MasterCalls {
       if (address == null) {
         find();
       } else {
-        world.network().send(address, request);
+        world.network().send(address, OnBehalf.bundled(List.of(request)));
       }
       await();
     }

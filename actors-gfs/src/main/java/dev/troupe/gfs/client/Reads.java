@@ -229,7 +229,7 @@ public final class Reads {
 
   private CompletionStage<GfsMessage.Answer> askMaster(
       String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
-    return client.call(path, replyTo -> new GfsClient.Ask(path, request, replyTo));
+    return client.askMaster(path, request);
   }
 
   private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {

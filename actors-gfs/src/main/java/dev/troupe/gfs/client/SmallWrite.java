@@ -4,8 +4,10 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -24,6 +26,7 @@ final class SmallWrite implements FileWrite {
   private final String path;
   private final WriteOptions options;
   private final boolean staysDraft;
+  private final Requester by;
   private byte[] held = new byte[0];
   private long endedNanos;
   private boolean closed;
@@ -42,7 +45,9 @@ final class SmallWrite implements FileWrite {
       PackWriter packs,
       String path,
       WriteOptions options,
-      boolean staysDraft) {
+      boolean staysDraft,
+      Requester by) {
+    this.by = by;
     this.sessions = sessions;
     this.packs = packs;
     this.path = path;
@@ -67,7 +72,7 @@ final class SmallWrite implements FileWrite {
   }
 
   private void beginOwn(long beganNanos) {
-    own = sessions.create(path, options);
+    own = sessions.create(path, options).publishedBy(by);
     own.begin(staysDraft, beganNanos);
     if (held.length > 0) {
       own.add(held, written -> {}); // The next call fails with it.
@@ -98,8 +103,10 @@ final class SmallWrite implements FileWrite {
         .ask(
             path,
             (self, id) ->
-                new PackMessage.PublishPacked(
-                    self, id, range, options.chunkSize(), path, options.overwrite()),
+                OnBehalf.of(
+                    by,
+                    new PackMessage.PublishPacked(
+                        self, id, range, options.chunkSize(), path, options.overwrite())),
             status -> answer(StatusReply.success(((GfsMessage.Status) status).file())),
             this::refused);
   }

@@ -9,8 +9,10 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Lease;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.common.FileRow;
+import dev.troupe.gfs.protocol.OnBehalf;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -98,6 +100,8 @@ final class WriteSession implements FileWrite {
   /** Whether the caller publishes the draft. */
   private boolean staysDraft;
 
+  private Requester publisher = Requester.NONE;
+
   private boolean ofPack;
 
   WriteSession(
@@ -139,6 +143,11 @@ final class WriteSession implements FileWrite {
         (self, id) -> new GfsMessage.Reopen(self, id, path, fileId, -1),
         this::opened,
         this::fail);
+  }
+
+  WriteSession publishedBy(Requester by) {
+    publisher = by;
+    return this;
   }
 
   boolean hasFailed() {
@@ -405,7 +414,10 @@ final class WriteSession implements FileWrite {
     master.ask(
         path,
         (self, id) ->
-            new GfsMessage.Publish(self, id, file.fileId(), path, position, options.overwrite()),
+            OnBehalf.of(
+                publisher,
+                new GfsMessage.Publish(
+                    self, id, file.fileId(), path, position, options.overwrite())),
         answer -> {
           closed = true;
           reopened = false;

@@ -9,7 +9,6 @@ import dev.troupe.gfs.objects.ObjectClient;
 import dev.troupe.net.Address;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import org.apache.pekko.Done;
@@ -20,7 +19,6 @@ import org.apache.pekko.util.ByteString;
 /** The sinks of {@link Gfs}: each is one {@link WriteSession}, with a window of pieces. */
 public final class Writes implements ObjectClient.Calls {
   private final Asks client;
-  private final AtomicLong sessions = new AtomicLong();
 
   public Writes(Asks client) {
     this.client = client;
@@ -29,7 +27,7 @@ public final class Writes implements ObjectClient.Calls {
   public Sink<ByteString, CompletionStage<FileStatus>> sink(LongFunction<GfsClient.Command> begin) {
     return Sink.fromMaterializer(
             (materializer, attributes) -> {
-              long session = sessions.incrementAndGet();
+              long session = client.nextSession();
               client.tell(begin.apply(session));
               return WritePieces.flow(attributes.getAttribute(PieceSize.class, PieceSize.FULL))
                   .mapAsync(
@@ -46,7 +44,7 @@ public final class Writes implements ObjectClient.Calls {
   @Override
   public CompletionStage<GfsMessage.Answer> ask(
       String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
-    return client.call(path, replyTo -> new GfsClient.Ask(path, request, replyTo));
+    return client.askMaster(path, request);
   }
 
   /** Only the part of an upload names a chunk size, and a join needs its chunk. */
@@ -64,7 +62,7 @@ public final class Writes implements ObjectClient.Calls {
   }
 
   public CompletionStage<FileStatus> draft(String path, byte[] piece, WriteOptions options) {
-    long session = sessions.incrementAndGet();
+    long session = client.nextSession();
     client.tell(new GfsClient.BeginDraft(session, path, options, true));
     // The end waits for the piece, and fails with it.
     client.tell(new GfsClient.WritePiece(session, piece, client.system.ignoreRef()));

@@ -14,6 +14,9 @@ public final class RefusalTexts {
   /** The same for the limit on files and folders. */
   public static final String FILE_QUOTA = "quota exceeded: the file quota of ";
 
+  /** In the text of a {@code BAD_REQUEST} that a file's owner or mode is the cause of. */
+  public static final String DENIED = "Permission denied: ";
+
   public static final String ANOTHER_WRITER = "the file has another writer";
 
   private RefusalTexts() {}

@@ -34,6 +34,7 @@ import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
 import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.net.Address;
@@ -180,7 +181,8 @@ public final class ActiveMaster {
     }
   }
 
-  private void request(Turn turn, MasterRequest request) {
+  private void request(Turn turn, MasterRequest sent) {
+    MasterRequest request = OnBehalf.opened(sent).request();
     if (request instanceof Locate ask && ask.wantsLength() && lengths.ask(turn, ask)) {
       return;
     }
@@ -196,9 +198,9 @@ public final class ActiveMaster {
     } else if (request instanceof AttributeMessage.SetQuota ask) {
       changes.setQuota(turn, ask);
     } else if (Reads.isOne(request) || request instanceof OperatorMessage.OperatorRequest) {
-      turn.send(request.replyTo(), router.decideSafely(turn, request).answer());
+      turn.send(request.replyTo(), router.decideSafely(turn, sent).answer());
     } else {
-      changes.change(turn, request, turn.nanos() + settings.master().requestTimeout().toNanos());
+      changes.change(turn, sent, turn.nanos() + settings.master().requestTimeout().toNanos());
     }
   }
 

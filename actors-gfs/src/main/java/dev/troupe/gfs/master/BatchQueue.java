@@ -16,6 +16,7 @@ import dev.troupe.gfs.master.log.LogPosition;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.log.Standby.CaughtUp;
 import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import java.time.Duration;
@@ -145,7 +146,7 @@ public final class BatchQueue extends AbstractBehavior<MasterCommand> {
 
   private Behavior<MasterCommand> onHeard(Heard heard) {
     if (heard.message() instanceof GfsMessage.Requests bundle) {
-      bundle.all().forEach(this::add);
+      OnBehalf.in(bundle).forEach(this::add);
     } else if (heard.message() instanceof MasterRequest request) {
       add(request);
     } else if (news.size() < settings.master().queuedRequests()) {

@@ -18,6 +18,7 @@ import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
 import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.OnBehalf;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -58,12 +59,13 @@ record NamespaceChanges(
    *
    * @param untilNanos for how long the request may wait for leases to end
    */
-  void change(Turn turn, MasterRequest request, long untilNanos) {
+  void change(Turn turn, MasterRequest sent, long untilNanos) {
+    MasterRequest request = OnBehalf.opened(sent).request();
     GivenAnswers.Key key = GivenAnswers.Key.of(request);
     GfsMessage.Answer answer = turn.state().answers().to(key);
     if (answer == null) {
       Metadata before = turn.state();
-      Decision first = snapshots.withinQuotas(turn, router.decideSafely(turn, request));
+      Decision first = snapshots.withinQuotas(turn, router.decideSafely(turn, sent));
       if (Packs.holdsBack(turn, request, first) || snapshots.holdsBack(turn, request, first)) {
         return;
       }
@@ -82,7 +84,7 @@ record NamespaceChanges(
         return;
       }
       if (!revocations.allow(turn, decision.events())) {
-        if (!revocations.keep(request, untilNanos)) {
+        if (!revocations.keep(sent, untilNanos)) {
           turn.send(
               request.replyTo(),
               new Refused(request.id(), Refusal.BUSY, "too many requests wait for leases to end"));

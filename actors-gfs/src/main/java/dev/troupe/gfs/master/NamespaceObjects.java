@@ -8,11 +8,21 @@ import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.objects.ObjectNames;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
-/** Shows a {@link Namespace} to the rules for objects. */
-record NamespaceObjects(Namespace names) implements ObjectNames {
+/**
+ * Shows a {@link Namespace} to the rules for objects. A folder that is not {@code open} seems
+ * empty.
+ */
+record NamespaceObjects(Namespace names, LongPredicate open) implements ObjectNames {
+
+  NamespaceObjects(Namespace names) {
+    this(names, folder -> true);
+  }
+
   @Override
   public long find(String path) {
     return id(names.entry(NamespacePath.of(path)));
@@ -20,7 +30,7 @@ record NamespaceObjects(Namespace names) implements ObjectNames {
 
   @Override
   public long child(long folder, String name) {
-    return id(names.child(-folder, name));
+    return open.test(-folder) ? id(names.child(-folder, name)) : NONE;
   }
 
   private static long id(Entry entry) {
@@ -30,7 +40,9 @@ record NamespaceObjects(Namespace names) implements ObjectNames {
   @Override
   public Iterator<Child> children(long folder, String from) {
     return LazyIterators.map(
-        names.children(-folder, from).iterator(),
+        open.test(-folder)
+            ? names.children(-folder, from).iterator()
+            : Collections.<Namespace.Child>emptyIterator(),
         child -> new Child(child.name(), child.entry().id()));
   }
 

@@ -10,6 +10,7 @@ import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.metadata.AccessRules;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.FileRules;
@@ -36,13 +37,15 @@ import java.util.Optional;
 /** Turns the requests that {@link ObjectRules} allow into events and answers. */
 record ObjectRequests(GfsSettings settings, Servers servers, Locations locations) {
 
-  Decision decide(Turn turn, ObjectMessage.ObjectRequest request) {
+  Decision decide(Turn turn, ObjectMessage.ObjectRequest request, AccessRules access) {
     ObjectNames names = new NamespaceObjects(turn.state().names());
     try {
       if (request instanceof ObjectMessage.FindObject ask) {
         return Decision.answer(find(turn, names, ask));
       } else if (request instanceof ObjectMessage.ListObjects ask) {
-        return Decision.answer(ListRules.list(names, ask.id(), ask.query()));
+        ObjectNames shown =
+            new NamespaceObjects(access.names(), access.foldersShownIn(ask.query()));
+        return Decision.answer(ListRules.list(shown, ask.id(), ask.query()));
       } else if (request instanceof PutObject ask) {
         return put(turn, ask, ObjectRules.checkPut(names, ask));
       } else if (request instanceof ObjectMessage.DeleteObject ask) {

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master;
 
+import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.CreateRecords;
 import dev.troupe.gfs.GfsMessage.Delete;
@@ -15,6 +16,7 @@ import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.chunks.Locations;
 import dev.troupe.gfs.master.chunks.RetirementRules;
 import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.master.metadata.AccessRules;
 import dev.troupe.gfs.master.metadata.AppendRules;
 import dev.troupe.gfs.master.metadata.AttributeRules;
 import dev.troupe.gfs.master.metadata.Decision;
@@ -25,6 +27,7 @@ import dev.troupe.gfs.master.metadata.MergeRules;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
+import dev.troupe.gfs.master.metadata.OwnerRules;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
@@ -33,10 +36,12 @@ import dev.troupe.gfs.master.quotas.QuotaRules;
 import dev.troupe.gfs.master.quotas.Quotas;
 import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.protocol.ObjectMessage;
+import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.rights.ModeRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,16 +59,25 @@ record RequestRouter(
   private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
 
   /** Whatever a request has in it, it costs no more than itself: nothing is changed here yet. */
-  Decision decideSafely(Turn turn, MasterRequest request) {
+  Decision decideSafely(Turn turn, MasterRequest sent) {
+    OnBehalf asked = OnBehalf.opened(sent);
+    MasterRequest request = asked.request();
+    AccessRules access = new AccessRules(turn.state().names(), new ModeRules(asked.by()));
     try {
-      return DeltaLogRules.guard(turn.state().names(), request, decide(turn, request));
+      access.admit(request);
+      Decision decision = decide(turn, request, access);
+      decision.events().forEach(access::permit);
+      return DeltaLogRules.guard(
+          access.names(), request, OwnerRules.complete(access, request, decision, turn.millis()));
+    } catch (GfsException denied) {
+      return Decision.refused(request.id(), denied.why(), denied.getMessage());
     } catch (RuntimeException senseless) {
       LOG.warn("The master cannot make sense of {}", request, senseless);
       return NamespaceRules.bad(request.id(), "the request makes no sense");
     }
   }
 
-  private Decision decide(Turn turn, MasterRequest request) {
+  private Decision decide(Turn turn, MasterRequest request, AccessRules access) {
     Metadata state = turn.state();
     if (request instanceof Stat ask) {
       return Decision.answer(
@@ -77,7 +91,7 @@ record RequestRouter(
     } else if (request instanceof OperatorMessage.OperatorRequest ask) {
       return Decision.answer(operators.answer(turn, ask));
     } else if (request instanceof ObjectMessage.ObjectRequest ask) {
-      return objects.decide(turn, ask);
+      return objects.decide(turn, ask, access);
     } else if (request instanceof MakeFolder ask) {
       return ask.chargedTo() == null
           ? NamespaceRules.makeFolder(state.names(), ask)
@@ -104,17 +118,17 @@ record RequestRouter(
       return FileRules.createRecords(
           settings, state.names(), ask, state.nextFileId(), turn.millis());
     }
-    return decideOnNames(state.names(), request);
+    return decideOnNames(state.names(), request, access);
   }
 
-  private Decision decideOnNames(Namespace names, MasterRequest request) {
+  private Decision decideOnNames(Namespace names, MasterRequest request, AccessRules access) {
     if (request instanceof AttributeMessage.Summarize ask) {
       return Decision.answer(
           ask.wantsQuotas() ? quotas.rules().list(names, ask) : Reads.summarize(names, ask));
     } else if (request instanceof AttributeMessage.SetQuota ask) {
       return quotas.rules().set(names, ask);
     } else if (request instanceof GfsMessage.ListDeleted ask) {
-      return Decision.answer(DeletionRules.list(settings, names, ask));
+      return Decision.answer(DeletionRules.list(settings, names, ask, access::maySee));
     } else if (request instanceof GfsMessage.Undelete ask) {
       return DeletionRules.undelete(names, ask);
     } else if (request instanceof GfsMessage.Snapshot ask) {
@@ -122,7 +136,7 @@ record RequestRouter(
     } else if (request instanceof GfsMessage.DropDraft ask) {
       return AppendRules.drop(names, ask);
     } else if (request instanceof GfsMessage.Purge ask) {
-      return DeletionRules.purge(names, ask);
+      return DeletionRules.purge(names, ask, access::mayPurge);
     } else if (request instanceof AttributeMessage.SetReplication ask) {
       return AttributeRules.setReplication(names, ask);
     } else if (request instanceof AttributeMessage.SetAttributes ask) {

@@ -6,7 +6,9 @@ import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Working;
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.FolderRow;
+import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
 import dev.troupe.gfs.master.metadata.Namespace;
@@ -42,6 +44,12 @@ final class Snapshots {
     Optional<SnapshotTaken> large = large(turn, decision);
     if (large.isEmpty()) {
       return quotas.judge(turn, decision);
+    }
+    if (decision.events().size() > 1) { // The steps of a large copy change no owners.
+      String why =
+          "you could not delete this copy, since others own its folders; copy smaller parts";
+      return Decision.refused(
+          decision.answer().id(), Refusal.BAD_REQUEST, RefusalTexts.DENIED + why);
     }
     QuotaTable table = turn.state().names().quotas();
     return quotas

@@ -130,7 +130,10 @@ public final class ObjectRules {
     return List.of(new GfsEvent.Deleted(withImpliedFolders(names, key)));
   }
 
-  /** The highest path that is there only for this key's sake. */
+  /**
+   * The highest path that is there only for this key's sake. A folder with a mode, or in one,
+   * stays.
+   */
   private static String withImpliedFolders(ObjectNames names, ObjectKey key) {
     String path = key.path();
     long folder = names.find(key.bucket());
@@ -138,14 +141,22 @@ public final class ObjectRules {
     int end = path.indexOf('/', start);
     int top = end;
     while (end >= 0) {
+      boolean isInGuarded = hasMode(names, folder);
       folder = names.child(folder, path.substring(start, end));
       start = end + 1;
       end = path.indexOf('/', start);
-      if (names.metadata(folder) != null || hasSeveral(names, folder)) {
+      if (names.metadata(folder) != null
+          || hasSeveral(names, folder)
+          || isInGuarded
+          || hasMode(names, folder)) {
         top = end;
       }
     }
     return top < 0 ? path : path.substring(0, top);
+  }
+
+  private static boolean hasMode(ObjectNames names, long folder) {
+    return names.status(folder, "").attributes().permission() >= 0;
   }
 
   private static boolean hasSeveral(ObjectNames names, long folder) {

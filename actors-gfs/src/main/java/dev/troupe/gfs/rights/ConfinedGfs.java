@@ -11,6 +11,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Quota;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.rights.PathRights.Use;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -28,11 +30,27 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
- * A client that checks each path before it asks. A {@link FileStatus} counts as what it says, so
- * the caller must never take one from a user: {@link #statById} makes it from a path and an id.
- * Calls that are not listed here are unsupported, and no replica is read directly.
+ * A client that checks each path before it asks, and has the master check the modes. A {@link
+ * FileStatus} counts as what it says, so the caller must never take one from a user: {@link
+ * #statById} makes it from a path and an id. Calls that are not listed here are unsupported, and no
+ * replica is read directly.
  */
 public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gfs {
+
+  /** Takes a client that is nobody's. */
+  public ConfinedGfs {
+    gfs = gfs.onBehalfOf(Requester.of(rights.user()));
+  }
+
+  /** The master has checked the way to the file when it told of it. */
+  private <T> T ifReadable(FileStatus file, Supplier<T> call, Function<GfsException, T> failed) {
+    try {
+      new ModeRules(Requester.of(rights.user())).require(file, ModeRules.READ);
+    } catch (GfsException denied) {
+      return failed.apply(denied);
+    }
+    return call.get();
+  }
 
   private <T> CompletionStage<T> stage(Use use, String path, Supplier<CompletionStage<T>> call) {
     Optional<GfsException> refusal = rights.refusal(use, path);
@@ -74,7 +92,7 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
         Use.READ,
         path,
         () ->
-            ids.hasHad(fileId, path)
+            ids.hasHad(rights.user().id(), fileId, path)
                 ? gfs.statById(path, fileId)
                 : stat(path).thenApply(now -> ifSame(now, fileId)));
   }
@@ -87,7 +105,7 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
   }
 
   private FileStatus noted(FileStatus file) {
-    ids.note(file);
+    ids.note(rights.user().id(), file);
     return file;
   }
 
@@ -225,12 +243,20 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   @Override
   public Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
-    return source(Use.READ, file.path(), () -> gfs.read(file, offset, length));
+    return source(
+        Use.READ,
+        file.path(),
+        () -> ifReadable(file, () -> gfs.read(file, offset, length), Source::failed));
   }
 
   @Override
   public CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
-    return stage(Use.READ, file.path(), () -> gfs.readAt(file, offset, length));
+    return stage(
+        Use.READ,
+        file.path(),
+        () ->
+            ifReadable(
+                file, () -> gfs.readAt(file, offset, length), CompletableFuture::failedStage));
   }
 
   @Override
@@ -240,7 +266,17 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   @Override
   public Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path) {
-    return sink(path, () -> gfs.appendTo(path));
+    return sink(
+        path,
+        () ->
+            Sink.completionStageSink(
+                    checkWrite(path).thenCompose(done -> gfs.stat(path)).thenApply(gfs::appendTo))
+                .mapMaterializedValue(begun -> begun.thenCompose(file -> file)));
+  }
+
+  @Override
+  public CompletionStage<Done> checkWrite(String path) {
+    return stage(Use.WRITE, path, () -> gfs.checkWrite(path));
   }
 
   @Override
@@ -256,7 +292,19 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   @Override
   public CompletionStage<Done> append(String path, ByteString record) {
-    return stage(Use.WRITE, path, () -> gfs.append(path, record));
+    return append(path, List.of(record));
+  }
+
+  /** One check serves all records, which keeps them in order. */
+  public CompletionStage<Done> append(String path, List<ByteString> records) {
+    return checkWrite(path)
+        .thenCompose(
+            allowed ->
+                records.stream()
+                    .map(record -> gfs.append(path, record))
+                    .reduce(
+                        CompletableFuture.completedFuture(allowed),
+                        (all, next) -> all.thenCombine(next, (both, done) -> done)));
   }
 
   @Override
@@ -271,7 +319,10 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   @Override
   public Source<ByteString, NotUsed> records(FileStatus file, int chunk, long length) {
-    return source(Use.READ, file.path(), () -> gfs.records(file, chunk, length));
+    return source(
+        Use.READ,
+        file.path(),
+        () -> ifReadable(file, () -> gfs.records(file, chunk, length), Source::failed));
   }
 
   @Override

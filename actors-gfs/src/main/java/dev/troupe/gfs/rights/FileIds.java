@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Remembers which files were lately seen at which paths. Ids can be guessed, and the master does
- * not know an id's path, so a user gets a file by its id only if it has had a path that the user
+ * not know an id's path, so a user gets a file by its id only if she has seen it at a path that she
  * may read. Safe for all threads.
  */
 public interface FileIds {
@@ -19,18 +19,18 @@ public interface FileIds {
   FileIds TRUSTED =
       new FileIds() {
         @Override
-        public void note(FileStatus file) {}
+        public void note(String user, FileStatus file) {}
 
         @Override
-        public boolean hasHad(long fileId, String path) {
+        public boolean hasHad(String user, long fileId, String path) {
           return true;
         }
       };
 
-  void note(FileStatus file);
+  void note(String user, FileStatus file);
 
   /** False also for a file that is forgotten. */
-  boolean hasHad(long fileId, String path);
+  boolean hasHad(String user, long fileId, String path);
 
   /** Takes eight bytes for each place. A file pushes out the one that had its place. */
   static FileIds recent(int places) {
@@ -38,14 +38,14 @@ public interface FileIds {
     long salt = new SecureRandom().nextLong();
     return new FileIds() {
       @Override
-      public void note(FileStatus file) {
-        long hash = hash(salt + ":" + file.fileId() + ":" + file.path());
+      public void note(String user, FileStatus file) {
+        long hash = hash(salt + ":" + user + ":" + file.fileId() + ":" + file.path());
         seen.set(Math.floorMod(hash, places), hash);
       }
 
       @Override
-      public boolean hasHad(long fileId, String path) {
-        long hash = hash(salt + ":" + fileId + ":" + path);
+      public boolean hasHad(String user, long fileId, String path) {
+        long hash = hash(salt + ":" + user + ":" + fileId + ":" + path);
         return seen.get(Math.floorMod(hash, places)) == hash;
       }
     };

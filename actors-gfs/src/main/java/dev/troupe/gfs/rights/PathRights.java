@@ -3,6 +3,7 @@ package dev.troupe.gfs.rights;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.net.users.Login;
 import java.util.Optional;
 
 /** Decides what somebody may do with a path, by the rights that hold at the moment. */
@@ -19,6 +20,8 @@ public interface PathRights {
     /** Moving replicas between the nodes, and setting quotas. */
     ADMINISTER
   }
+
+  Login user();
 
   /** The path is valid, and has no slash at its end. */
   boolean allows(Use use, String path);

@@ -13,21 +13,36 @@ public record UserRights(Login user) implements PathRights {
   /** It has the code of administrators' jobs, so whoever could write there would be one. */
   public static final String JOBS_FOLDER = "/.mapreduce";
 
+  /** WebHDFS keeps the snapshots of folders there. */
+  public static final String SNAPSHOTS_FOLDER = "/.snapshots";
+
+  /** S3 keeps the parts of unfinished uploads there. */
+  public static final String UPLOADS_FOLDER = "/.s3-uploads";
+
+  /** Begins the path of a backup's snapshot, which has copies of the working folders. */
+  private static final String BACKUP = "/.troupe-backup-";
+
   private static final String SYSTEM = "gfs";
 
   @Override
   public boolean allows(Use use, String path) {
     return switch (use) {
       case SEE -> user.maySee(SYSTEM, path);
-      case READ -> user.mayRead(SYSTEM, path);
+      case READ -> user.mayRead(SYSTEM, path) && !isReserved(path);
       case MAKE_FOLDER -> user.mayWriteWithin(SYSTEM, path) && !isReserved(path);
       case WRITE, DELETE -> user.mayWrite(SYSTEM, path) && !isReserved(path);
       case ADMINISTER -> user.isAdmin();
     };
   }
 
+  /** Whether the nodes keep bytes there that are on their way to a folder with any mode. */
+  public static boolean isWorkingPath(String path) {
+    String folder = path + "/";
+    return folder.startsWith(JOBS_FOLDER + "/") || folder.startsWith(UPLOADS_FOLDER + "/");
+  }
+
   private boolean isReserved(String path) {
-    return (path + "/").startsWith(JOBS_FOLDER + "/") && !user.isAdmin();
+    return (isWorkingPath(path) || path.startsWith(BACKUP)) && !user.isAdmin();
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.troupe.app.users.Credential;
 import dev.troupe.app.users.SshKeys;
 import dev.troupe.app.users.UserChange;
 import dev.troupe.app.users.UserChange.Kind;
+import dev.troupe.app.users.UserState;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.net.users.AccessKey;
 import dev.troupe.net.users.Right;
@@ -42,6 +43,9 @@ import picocli.CommandLine.Spec;
     })
 final class UsersCommand {
   private static final String NAME = "The user's name.";
+  private static final String WITH_FILES = "--with-files";
+  private static final String HANDS_OVER =
+      "Hand over what a former user of this name has left in the folders.";
 
   @Spec private CommandSpec spec;
   @Mixin private LocalOptions options;
@@ -68,13 +72,22 @@ final class UsersCommand {
               description =
                   "Limit each new folder of GFS that the user may write, such as 300GiB with all"
                       + " replicas, or none (default: half of GFS' room).")
-          Long quota)
+          Long quota,
+      @Option(names = WITH_FILES, description = HANDS_OVER) boolean withFiles)
       throws IOException {
     Credential drawn = Credential.draw(named(name).name());
     List<Verifier> secrets = List.of(Verifier.of(name, drawn.secret()));
     User user = new User(name, rights.admin, rights.rights(), secrets, fingerprints(keys));
     Optional<String> wanted =
         Optional.ofNullable(id).map(it -> checked(() -> user.withId(it)).id());
+    boolean hasFolders = user.rights().stream().anyMatch(it -> !it.folder().equals(Right.ROOT));
+    if (hasFolders && wanted.isEmpty() && !withFiles) {
+      UserState live = new UsersClient(options.require()).live().state();
+      if (live.users().stream().noneMatch(it -> it.name().equals(name))
+          && live.withdrawals().mayName(name)) {
+        new Leftovers(options.require()).refuse(name, user.rights(), live.users());
+      }
+    }
     UserChange change = new UserChange(Kind.ADD, List.of(user));
     login.around(
         options.require(),
@@ -107,14 +120,24 @@ final class UsersCommand {
 
   @Command(name = "set", description = "Replaces all rights of a user.")
   void set(
-      @Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin RightsOptions rights)
+      @Parameters(paramLabel = "NAME", description = NAME) String name,
+      @Mixin RightsOptions rights,
+      @Option(names = WITH_FILES, description = HANDS_OVER) boolean withFiles)
       throws IOException {
     User user = new User(named(name).name(), rights.admin, rights.rights(), List.of(), List.of());
+    List<User> all = users();
     List<Right> before =
-        users().stream()
+        all.stream()
             .filter(it -> it.name().equals(name))
             .flatMap(it -> it.rights().stream())
             .toList();
+    if (!withFiles && all.stream().anyMatch(it -> it.name().equals(name) && !it.tag().isEmpty())) {
+      List<Right> more =
+          user.rights().stream()
+              .filter(right -> before.stream().noneMatch(had -> had.scope().equals(right.scope())))
+              .toList();
+      new Leftovers(options.require()).refuse(name, more, all);
+    }
     change(Kind.SET_RIGHTS, user);
     new UserFolders(options.require(), this::note)
         .make(

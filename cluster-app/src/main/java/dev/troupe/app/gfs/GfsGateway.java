@@ -16,12 +16,12 @@ import dev.troupe.gfs.common.SharedName;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.rights.ConfinedGfs;
 import dev.troupe.gfs.rights.FileIds;
-import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.mapreduce.owner.OwnerRights;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.users.Login;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +83,7 @@ final class GfsGateway implements AutoCloseable {
 
   private void addReads() {
     gateway.on("home", in -> CompletableFuture.completedFuture(home(in.user())));
-    gateway.on("may-write", GfsGateway::mayWrite);
+    gateway.on("may-write", in -> files(in).checkWrite(in.text(0)));
     gateway.on("stat", in -> files(in).stat(in.text(0)));
     gateway.on("stat-by-id", this::file);
     gateway.on("list", in -> files(in).list(in.text(0), in.text(1), in.count(2, PAGE)));
@@ -116,13 +116,6 @@ final class GfsGateway implements AutoCloseable {
 
   private static Home home(Login user) {
     return Home.of(user.name(), user.rightsTo(GfsService.NAME), user.mayRead(GfsService.NAME));
-  }
-
-  private static CompletionStage<Done> mayWrite(Request in) {
-    return new OwnerRights(in.user(), Optional.empty())
-        .refusal(PathRights.Use.WRITE, in.text(0))
-        .map(CompletableFuture::<Done>failedFuture)
-        .orElse(CompletableFuture.completedFuture(Done.done()));
   }
 
   private void addChanges() {
@@ -189,18 +182,17 @@ final class GfsGateway implements AutoCloseable {
 
   /** The second argument has the records' lengths. */
   private CompletionStage<Done> append(Request in) {
-    Gfs gfs = files(in);
     ByteString rest = in.bytes();
-    CompletionStage<Done> all = CompletableFuture.completedFuture(Done.done());
+    List<ByteString> records = new ArrayList<>();
     int[] lengths = in.get(1, int[].class);
     if (lengths.length > RecordBatches.MOST_RECORDS) {
       throw new IllegalArgumentException("a call has too many records");
     }
     for (int length : lengths) {
-      all = all.thenCombine(gfs.append(in.text(0), rest.take(length)), (both, done) -> done);
+      records.add(rest.take(length));
       rest = rest.drop(length);
     }
-    return all;
+    return files(in).append(in.text(0), records);
   }
 
   private static Source<List<byte[]>, ?> grouped(Source<ByteString, ?> records) {
@@ -213,11 +205,11 @@ final class GfsGateway implements AutoCloseable {
     return files(in).statById(in.text(0), in.number(1));
   }
 
-  private Gfs files(Request in) {
+  private ConfinedGfs files(Request in) {
     return confined(node.client(), in);
   }
 
-  private Gfs confined(Gfs gfs, Request in) {
+  private ConfinedGfs confined(Gfs gfs, Request in) {
     return new ConfinedGfs(gfs, new OwnerRights(in.user(), Optional.empty()), ids.get());
   }
 

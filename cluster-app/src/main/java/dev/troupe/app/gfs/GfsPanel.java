@@ -9,9 +9,11 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.rights.ConfinedGfs;
 import dev.troupe.gfs.rights.FileIds;
+import dev.troupe.gfs.rights.ModeRules;
 import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.mapreduce.owner.OwnerRights;
@@ -66,7 +68,10 @@ final class GfsPanel {
   private static CompletionStage<HttpResponse> download(
       Gfs gfs, Optional<Login> user, Map<String, String> query, FileContents contents) {
     return readable(gfs, user, query)
-        .thenApply(file -> contents.download(gfs, file, () -> mayRead(user, file.path())))
+        .thenApply(
+            file ->
+                contents.download(
+                    gfs.onBehalfOf(requester(user)), file, () -> mayRead(user, file.path())))
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(withStatus(failure)));
   }
 
@@ -74,9 +79,19 @@ final class GfsPanel {
       Gfs gfs, Optional<Login> user, Map<String, String> query) {
     String path = NamespacePathRules.normal(query.getOrDefault("path", "/"));
     return mayRead(user, path)
-        ? confined(gfs, user.map(UserRights::new)).stat(path)
+        ? confined(gfs, user.map(UserRights::new))
+            .stat(path)
+            .thenApply(
+                file -> {
+                  new ModeRules(requester(user)).requireRead(file);
+                  return file;
+                })
         : CompletableFuture.failedStage(
             new UserRights(user.orElseThrow()).denial(PathRights.Use.READ, path));
+  }
+
+  private static Requester requester(Optional<Login> user) {
+    return user.map(Requester::of).orElse(Requester.NONE);
   }
 
   private static boolean mayRead(Optional<Login> user, String path) {

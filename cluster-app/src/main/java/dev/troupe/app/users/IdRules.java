@@ -37,10 +37,8 @@ final class IdRules {
     // A user who is in the list may be removed before this change is committed.
     boolean wasUsed =
         list.users().stream().anyMatch(it -> it.name().equals(name))
-            || !list.withdrawals().of(name).entries().isEmpty()
+            || list.withdrawals().mayName(name)
             || User.hasTag(name);
-    // A full record may have dropped the removal.
-    boolean mayHaveBeenUsed = list.withdrawals().entries().size() == Withdrawals.MAX_ENTRIES;
-    return user.withTag(wasUsed || mayHaveBeenUsed ? "%08x".formatted(drawn) : "");
+    return user.withTag(wasUsed ? "%08x".formatted(drawn) : "");
   }
 }

@@ -97,6 +97,11 @@ public record Withdrawals(boolean complete, List<Entry> entries) {
     return Set.copyOf(entries).containsAll(other.entries);
   }
 
+  /** Whether a user of this name may have been there. A full record may have dropped her. */
+  public boolean mayName(String user) {
+    return !of(user).entries.isEmpty() || entries.size() == MAX_ENTRIES;
+  }
+
   Withdrawals of(String user) {
     return new Withdrawals(
         complete, entries.stream().filter(it -> it.user().equals(user)).toList());

@@ -16,6 +16,8 @@ import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.admin.AdminFile;
 import dev.troupe.app.ops.client.NodeRoutes;
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.testing.Await;
 import java.io.IOException;
@@ -409,6 +411,68 @@ class LoginTest {
     assertThat(as("kit", 1, "mr logs " + old)).contains("there is no job");
     assertThat(as("kit", 0, "mr streaming --background text kits-out --mapper", "true"))
         .containsPattern("cat--[0-9a-f]{8}__");
+  }
+
+  @Test
+  void aModeHoldsForCommandsThePageAndJobs() throws IOException {
+    add("gus", "--write mapreduce,gfs:/team");
+    add("hal", "--write mapreduce,gfs:/team --read gfs");
+    as("gus", 0, "gfs put @text /team/secret");
+    as("gus", 0, "gfs put @text /team/own/text");
+    as("gus", 0, "gfs put @text /team/open");
+    as("gus", 0, "gfs append --lines @text /team/records");
+    try (GfsConnection files = GfsConnection.open(cluster("admin"))) {
+      Gfs gus = files.gfs().onBehalfOf(new Requester("gus", true, -1));
+      for (String path : List.of("secret", "records", "own")) {
+        GfsConnection.await(gus.setPermission("/team/" + path, 0700));
+      }
+    }
+    as("gus", 0, "gfs put -f @text /team/secret");
+    as("hal", 0, "gfs put -f @text /team/open");
+    assertThat(content("admin", "/team/secret")).isEqualTo(content("gus", "/team/secret"));
+    for (String line :
+        List.of(
+            "gfs get /team/secret @stolen",
+            "gfs get /team/records @stolen",
+            "gfs get /team/own/text @stolen",
+            "gfs put -f @text /team/secret",
+            "gfs append --plain @text /team/secret",
+            "gfs append --lines @text /team/records",
+            "gfs rm -r /team/own",
+            "gfs ls /.mapreduce")) {
+      assertThat(as("hal", 1, line)).as(line).containsIgnoringCase("permission denied");
+    }
+    for (String key : List.of("head", "download")) {
+      assertThat(page("hal", "/page/files/" + key + "?path=/team/secret"))
+          .contains("hal may not read");
+      assertThat(page("gus", "/page/files/" + key + "?path=/team/secret")).contains("to be");
+    }
+    assumeSandbox();
+    for (String job :
+        List.of(
+            "/team/secret /team/out",
+            "/team/open /team/own/out",
+            "-D job.file.x=/team/secret /team/open /team/out")) {
+      assertThat(as("hal", 1, "mr wordcount " + job)).as(job).contains("hal may not");
+    }
+    as("gus", 0, "mr wordcount /team/secret /team/own/out");
+  }
+
+  @Test
+  void aNewUserOfANameGetsNoLeftoversUnasked() {
+    String again = "users add fay --write gfs:/home/fay";
+    add("fay", "--write gfs:/home/fay");
+    as("fay", 0, "gfs put @text text");
+    as("admin", 0, "users remove fay");
+    assertThat(as("admin", 1, again)).contains("gfs:/home/fay has files");
+    as("admin", 0, "gfs rm /home/fay/text");
+    assertThat(as("admin", 1, again)).contains("troupe gfs purge /home/fay");
+    as("admin", 0, "users add fay --write store");
+    assertThat(as("admin", 1, "users set fay --read gfs:/home/fay")).contains("has deleted files");
+    as("admin", 0, "users set fay --read gfs:/home/fay --with-files");
+    as("admin", 0, "users remove fay");
+    as("admin", 0, "gfs purge /home/fay");
+    as("admin", 0, again);
   }
 
   private static Stream<JsonNode> audit(String action, String user) throws IOException {

@@ -3,6 +3,7 @@ package dev.troupe.gfs.s3;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.s3.auth.Authentication;
+import dev.troupe.gfs.s3.auth.Caller;
 import dev.troupe.gfs.s3.multipart.Completion;
 import dev.troupe.gfs.s3.multipart.UploadListing;
 import dev.troupe.gfs.s3.multipart.Uploads;
@@ -79,8 +80,13 @@ final class S3Protocol implements HttpProtocol {
                       caller.login(),
                       () -> caller.may(operation, request),
                       S3Error.SLOW_DOWN::because)
-                  .thenApply(admitted -> new Call(operation, request, body, caller, storage));
+                  .thenApply(
+                      admitted -> new Call(operation, request, body, caller, storageOf(caller)));
             });
+  }
+
+  private Storage storageOf(Caller caller) {
+    return caller.requester().checked() ? storage.onBehalfOf(caller.requester()) : storage;
   }
 
   private static CompletionStage<HttpResponse> serve(Call call) {

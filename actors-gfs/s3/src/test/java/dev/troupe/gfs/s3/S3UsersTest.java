@@ -71,6 +71,53 @@ class S3UsersTest {
   }
 
   @Test
+  void modesHold() {
+    Right all = Right.parse("gfs", true);
+    ports.users(ADMIN, User.of("ann", "ann's", all), User.of("bob", "bob's", all));
+    S3Client bob = ports.client(ports.endpoint(), "bob's");
+    List.of("file", "open", "own/in/f").forEach(key -> put(ann, key));
+    Await.await(ports.gfs().setPermission(ports.path("file"), 0600));
+    Await.await(ports.gfs().setPermission(ports.path("own"), 0700));
+    put(ann, "file");
+    for (String key : List.of("file", "own/in/f")) {
+      assertRefused(DENIED, () -> bob.getObjectAsBytes(it -> it.bucket(bucket).key(key)));
+      assertRefused(DENIED, () -> put(bob, key));
+      assertRefused(DENIED, () -> bob.createMultipartUpload(it -> it.bucket(bucket).key(key)));
+      assertRefused(
+          DENIED,
+          () ->
+              bob.copyObject(
+                  it ->
+                      it.sourceBucket(bucket)
+                          .sourceKey(key)
+                          .destinationBucket(bucket)
+                          .destinationKey("b")));
+    }
+    assertRefused(DENIED, () -> bob.deleteObject(it -> it.bucket(bucket).key("own/in/f")));
+    assertRefused(DENIED, () -> bob.listObjectsV2(it -> it.bucket(bucket).prefix("own/")));
+    assertThat(bob.listObjectsV2(it -> it.bucket(bucket)).contents())
+        .map(it -> it.key())
+        .containsExactly("anna/secret", "file", "open", "own/");
+    assertThat(bob.listObjectsV2(it -> it.bucket(bucket).startAfter("own/in/")).contents())
+        .isEmpty();
+    put(bob, "open");
+
+    String id = ann.createMultipartUpload(it -> it.bucket(bucket).key("own/big")).uploadId();
+    assertThat(bob.listMultipartUploads(it -> it.bucket(bucket)).uploads()).isEmpty();
+    assertRefused(DENIED, () -> bob.listParts(it -> it.bucket(bucket).key("own/big").uploadId(id)));
+    assertRefused(
+        DENIED,
+        () ->
+            bob.uploadPart(
+                it -> it.bucket(bucket).key("own/big").uploadId(id).partNumber(1),
+                RequestBody.fromString("x")));
+    ann.abortMultipartUpload(it -> it.bucket(bucket).key("own/big").uploadId(id));
+
+    ann.deleteObject(it -> it.bucket(bucket).key("own/in/f"));
+    assertRefused(DENIED, () -> put(bob, "own/new"));
+  }
+
+  @Test
   void aReaderChangesNothing() {
     S3Client bob = ports.client(ports.endpoint(), "bob's");
     assertThat(bob.getObjectAsBytes(it -> it.bucket(bucket).key("anna/secret")).asUtf8String())

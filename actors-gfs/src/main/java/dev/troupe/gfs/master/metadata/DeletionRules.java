@@ -18,9 +18,11 @@ import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides on requests that delete, restore or purge. A deleted file gets a hidden name (§4.4). */
 public final class DeletionRules {
@@ -103,13 +105,13 @@ public final class DeletionRules {
         : null;
   }
 
-  public static Decision purge(Namespace names, Purge ask) {
+  public static Decision purge(Namespace names, Purge ask, Predicate<HiddenName> allowed) {
     String path = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(path);
     if (problem.isPresent()) {
       return NamespaceRules.bad(ask.id(), problem.get());
     }
-    Iterator<Child> all = deletedAt(names, path, "");
+    Iterator<Child> all = deletedAt(names, path, "", allowed);
     List<Long> ids = new ArrayList<>();
     while (all.hasNext() && ids.size() < MOST_AT_ONCE) {
       ids.add(HiddenName.idOf(all.next().name()));
@@ -119,14 +121,15 @@ public final class DeletionRules {
         new Purged(ask.id(), ids.size(), all.hasNext()));
   }
 
-  public static GfsMessage.Answer list(GfsSettings settings, Namespace names, ListDeleted ask) {
+  public static GfsMessage.Answer list(
+      GfsSettings settings, Namespace names, ListDeleted ask, Predicate<HiddenName> shown) {
     String path = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(path);
     if (problem.isPresent()) {
       return new Refused(ask.id(), Refusal.BAD_REQUEST, problem.get());
     }
     Iterator<Child> all =
-        deletedAt(names, path, HiddenName.name(ask.afterPath(), ask.afterId() + 1));
+        deletedAt(names, path, HiddenName.name(ask.afterPath(), ask.afterId() + 1), shown);
     List<DeletedFile> page = new ArrayList<>();
     while (all.hasNext() && page.size() < MOST_AT_ONCE) {
       Child child = all.next();
@@ -141,11 +144,19 @@ public final class DeletionRules {
   }
 
   /** The deletions of a path and of those below it, from a hidden name on. */
-  private static Iterator<Child> deletedAt(Namespace names, String path, String from) {
+  private static Iterator<Child> deletedAt(
+      Namespace names, String path, String from, Predicate<HiddenName> wanted) {
     String folder = NamespacePath.of(path).asFolder();
+    Iterator<Child> all =
+        LazyIterators.flatMap(
+            List.of(folder + HiddenName.END_OF_PATH, folder + "/").iterator(),
+            prefix -> named(names, prefix, from));
     return LazyIterators.flatMap(
-        List.of(folder + HiddenName.END_OF_PATH, folder + "/").iterator(),
-        prefix -> named(names, prefix, from));
+        all,
+        child ->
+            wanted.test(names.hidden().get(HiddenName.idOf(child.name())))
+                ? List.of(child).iterator()
+                : Collections.emptyIterator());
   }
 
   private static Iterator<Child> named(Namespace names, String prefix, String from) {

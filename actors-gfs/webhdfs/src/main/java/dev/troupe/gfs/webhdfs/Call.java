@@ -5,7 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.Refusal;
-import java.util.Optional;
+import dev.troupe.gfs.Requester;
+import dev.troupe.gfs.rights.ModeRules;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -13,9 +14,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /**
  * One request that is being answered, with what its operation needs.
  *
- * @param checked whose permissions are checked, if anybody's
+ * @param unchecked passes all modes
  */
-record Call(Caller caller, Gfs gfs, Optional<String> checked, ActorSystem<?> system) {
+record Call(Caller caller, Gfs unchecked, Requester by, ActorSystem<?> system) {
+
+  Gfs gfs() {
+    return unchecked.onBehalfOf(by);
+  }
 
   Request request() {
     return caller.request();
@@ -28,47 +33,47 @@ record Call(Caller caller, Gfs gfs, Optional<String> checked, ActorSystem<?> sys
   /** Of a path as the client names it. */
   CompletionStage<Lookup> lookup(String path) {
     caller.require(path);
-    return Lookup.of(gfs, SnapshotOperations.stored(path, request().op().changes()), checked);
+    String stored = SnapshotOperations.stored(path, request().op().changes());
+    return Lookup.of(gfs(), stored, new ModeRules(by), request().op() == Op.CREATESNAPSHOT);
   }
 
   /**
-   * Gives a new file or folder its owner and permission. It is there by now, so the call succeeds
-   * even if somebody has moved it.
+   * For making a file or folder. Without a permission, that of a login has no mode, as at the other
+   * ways in.
    *
-   * @param at the path as it was before
+   * @param usual the mode that HDFS gives
    */
-  CompletionStage<?> label(Lookup at, int permission) {
-    if (request().user().isEmpty() && request().permission().isEmpty()) {
-      return completedFuture(Done.done());
-    }
-    CompletionStage<Done> labelled = setAttributes(at.path(), permission);
-    for (String folder : at.missingAbove()) {
-      labelled = labelled.thenCompose(done -> setUnlessSet(folder));
-    }
-    return labelled.exceptionally(
-        RemoteException.onRefusal(
-            Done.done(), Refusal.NOT_FOUND, Refusal.NOT_A_FOLDER, Refusal.BAD_REQUEST));
+  Call making(int usual) {
+    int mode =
+        request()
+            .permission()
+            .orElse(caller.user().isPresent() || by.user().isEmpty() ? -1 : usual);
+    return new Call(caller, unchecked, by.making(mode), system);
   }
 
   /**
-   * A folder on the way stays open to all, unlike in HDFS, because programs of several users rely
-   * on that. Somebody else may have made it during an upload.
+   * Gives a new file or folder its owner and mode, if the master is one that knows no users. It is
+   * there by now, so the call succeeds even if somebody has moved it.
    */
-  private CompletionStage<Done> setUnlessSet(String folder) {
-    return gfs.stat(folder)
+  CompletionStage<?> label(String path) {
+    CompletionStage<Done> done = completedFuture(Done.done());
+    if (by.equals(Requester.NONE)) {
+      return done;
+    }
+    Gfs gfs = gfs();
+    return gfs.stat(path)
         .thenCompose(
             now ->
-                now.attributes().equals(FileAttributes.NONE) && caller.mayWrite(folder)
-                    ? setAttributes(folder, 0777)
-                    : completedFuture(Done.done()));
-  }
-
-  private CompletionStage<Done> setAttributes(String path, int permission) {
-    CompletionStage<Done> owned =
-        request()
-            .user()
-            .map(name -> gfs.setOwner(path, name, null))
-            .orElse(completedFuture(Done.done()));
-    return gfs.setPermission(path, permission).thenCombine(owned, (first, second) -> first);
+                now.attributes().equals(FileAttributes.NONE)
+                    ? gfs.setOwner(path, by.user(), null)
+                        .thenCompose(
+                            owned ->
+                                by.permission() < 0
+                                    ? done
+                                    : gfs.setPermission(path, by.permission()))
+                    : done)
+        .exceptionally(
+            RemoteException.onRefusal(
+                Done.done(), Refusal.NOT_FOUND, Refusal.NOT_A_FOLDER, Refusal.BAD_REQUEST));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.webhdfs;
 
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.rights.PathRights;
 import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
@@ -27,6 +28,17 @@ record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
             ? request
             : request.without("doas").with(Request.USER, user.id());
     return new Caller(own, Optional.of(user), user::isValid);
+  }
+
+  /**
+   * A login is always held to the modes, unless it is an administrator's.
+   *
+   * @param checksNames whether a name that is only claimed is held to them
+   */
+  Requester requester(boolean checksNames) {
+    boolean checked =
+        user.map(it -> !it.isAdmin()).orElse(checksNames && request.user().isPresent());
+    return new Requester(request.user().orElse(""), checked, -1);
   }
 
   /** The folder that Hadoop takes for the user's home. */
@@ -71,7 +83,7 @@ record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
     return switch (request.op()) {
       // Hadoop's client looks at the folders on the way.
       case GETFILESTATUS, GETFILELINKSTATUS -> user.get().maySee(SYSTEM, path);
-      default -> user.get().mayRead(SYSTEM, path);
+      default -> new UserRights(user.get()).allows(PathRights.Use.READ, path);
     };
   }
 

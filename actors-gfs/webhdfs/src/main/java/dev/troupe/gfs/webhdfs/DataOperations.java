@@ -2,15 +2,18 @@ package dev.troupe.gfs.webhdfs;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.rights.ModeRules;
 import dev.troupe.gfs.transfer.Transfers;
 import dev.troupe.gfs.transfer.Transfers.Transfer;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.net.http.Bodies;
+import dev.troupe.net.users.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +51,7 @@ final class DataOperations {
   }
 
   CompletionStage<HttpResponse> open(Lookup at) {
-    FileStatus file = at.plainFile(Lookup.READ);
+    FileStatus file = at.plainFile(ModeRules.READ);
     long offset = request.offset();
     long length = request.end(file.length()) - offset;
     if (offset > file.length()) {
@@ -71,7 +74,7 @@ final class DataOperations {
   }
 
   CompletionStage<HttpResponse> checksum(Lookup at) {
-    FileStatus file = at.plainFile(Lookup.READ);
+    FileStatus file = at.plainFile(ModeRules.READ);
     if (isFirstStep()) {
       return toHolder(file, 0);
     }
@@ -100,22 +103,26 @@ final class DataOperations {
             request
                 .number("blocksize", GfsSettings.LEAST_CHUNK, GfsSettings.MOST_CHUNK)
                 .orElse(0L));
-    int permission = request.permission().orElse(NameOperations.FILE_PERMISSION);
+    Call making = call.making(NameOperations.FILE_PERMISSION);
     if (at.hasFolder() || (at.found().isPresent() && !options.overwrite())) {
       throw Kind.EXISTS.because(
           at.path() + " already exists" + (at.hasFolder() ? " as a folder" : ""));
     }
     at.mayChangeName();
     if (at.found().isPresent()) {
-      at.file(Lookup.WRITE);
+      at.file(ModeRules.WRITE);
     } else if (!request.flag("createparent", true) && !at.hasParent()) {
       throw Kind.NOT_FOUND.because("Parent directory doesn't exist: " + at.path());
     }
     if (isFirstStep()) {
       return completedFuture(redirects.to(request, node -> true));
     }
-    return write(body, gfs.write(at.path(), options))
-        .thenCompose(file -> call.label(at, permission))
+    return write(body, making.gfs().write(at.path(), options))
+        .thenCompose(
+            file ->
+                file.attributes().equals(FileAttributes.NONE)
+                    ? making.label(at.path()).thenApply(done -> file)
+                    : completedFuture(file))
         .thenApply(done -> Responses.empty().withStatus(201).addHeader(redirects.created(request)));
   }
 
@@ -123,7 +130,9 @@ final class DataOperations {
   CompletionStage<HttpResponse> append(Lookup at, HttpEntity body) {
     Optional<Long> id = request.number("fileid", 1, Long.MAX_VALUE).filter(any -> !isFirstStep());
     boolean moved = id.isPresent() && !id.equals(at.found().map(FileStatus::fileId));
-    if (moved && !call.caller().mayWrite("/")) { // the number may be that of any file
+    if (moved
+        && !call.caller().user().stream()
+            .allMatch(Login::isAdmin)) { // the number may be that of any file
       throw Kind.DENIED.because("Permission denied: the file is no longer at " + at.path());
     } else if (!moved && at.hasFolder()) {
       throw Kind.EXISTS.because(at.path() + " already exists as a folder");
@@ -131,7 +140,7 @@ final class DataOperations {
     FileStatus file =
         moved
             ? new FileStatus(at.path(), id.orElseThrow(), FileKind.PLAIN, 0, 0, 0, 0, 0)
-            : at.plainFile(Lookup.WRITE);
+            : at.plainFile(ModeRules.WRITE);
     return isFirstStep()
         ? completedFuture(redirects.to(request.with("fileid", file.fileId()), node -> true))
         : write(body, gfs.appendTo(file)).thenApply(done -> Responses.empty());
@@ -139,7 +148,7 @@ final class DataOperations {
 
   /** The file is ready at once, so the answer is always true. */
   CompletionStage<Boolean> truncate(Lookup at) {
-    FileStatus file = at.plainFile(Lookup.WRITE);
+    FileStatus file = at.plainFile(ModeRules.WRITE);
     long length =
         request
             .number("newlength", 0, file.length())
@@ -148,7 +157,7 @@ final class DataOperations {
   }
 
   CompletionStage<FileStatus> concat(Lookup at) {
-    at.plainFile(Lookup.WRITE);
+    at.plainFile(ModeRules.WRITE);
     List<String> sources =
         Stream.of(request.required("sources").split(",", -1)).map(Request::checked).toList();
     CompletionStage<?> checked = completedFuture(Done.done());
@@ -158,7 +167,7 @@ final class DataOperations {
               .thenCompose(before -> call.lookup(source))
               .thenAccept(
                   found -> {
-                    found.plainFile(Lookup.READ);
+                    found.plainFile(ModeRules.READ);
                     found.mayChangeName();
                   });
     }

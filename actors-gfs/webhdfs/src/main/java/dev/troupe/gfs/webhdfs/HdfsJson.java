@@ -11,6 +11,7 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Quota;
+import dev.troupe.gfs.rights.ModeRules;
 import java.net.URI;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,7 +46,7 @@ final class HdfsJson {
         .put("modificationTime", file.modifiedMillis())
         .put("owner", attributes.owner().isEmpty() ? NOBODY : attributes.owner())
         .put("pathSuffix", suffix)
-        .put("permission", Integer.toOctalString(Lookup.permission(file)))
+        .put("permission", Integer.toOctalString(ModeRules.mode(file)))
         .put("replication", folder ? 0 : file.replication())
         .put("storagePolicy", 0)
         .put("type", folder ? "DIRECTORY" : "FILE");

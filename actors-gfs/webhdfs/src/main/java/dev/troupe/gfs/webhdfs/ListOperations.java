@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.rights.ModeRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +31,7 @@ final class ListOperations {
   }
 
   private static FileStatus listed(Lookup at) {
-    return at.existing(at.hasFolder() ? Lookup.READ | Lookup.EXECUTE : 0);
+    return at.existing(at.hasFolder() ? ModeRules.READ | ModeRules.ENTER : 0);
   }
 
   private static ObjectNode entry(FileStatus listed, FileStatus file) {
@@ -68,14 +69,14 @@ final class ListOperations {
 
   CompletionStage<HttpResponse> blockLocations(Lookup at, Redirects nodes) {
     var blocks =
-        chunks(at.file(Lookup.READ))
+        chunks(at.file(ModeRules.READ))
             .map(chunk -> HdfsJson.blockLocation(chunk, nodes.holders(chunk)));
     ObjectNode frame = HdfsJson.object().put("BlockLocation", Responses.ENTRIES);
     return Responses.list("BlockLocations", frame, blocks, call.system());
   }
 
   CompletionStage<HttpResponse> locatedBlocks(Lookup at, Redirects nodes) {
-    FileStatus file = at.file(Lookup.READ);
+    FileStatus file = at.file(ModeRules.READ);
     var blocks = chunks(file).map(chunk -> HdfsJson.locatedBlock(chunk, nodes.holders(chunk)));
     ObjectNode frame =
         HdfsJson.object()

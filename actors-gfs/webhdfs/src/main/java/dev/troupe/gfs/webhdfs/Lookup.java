@@ -6,6 +6,7 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.rights.ModeRules;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,35 +18,26 @@ import java.util.stream.Stream;
 
 /**
  * What is at a path and above it, and what a user may do there. The checks throw the protocol's
- * errors. They are not atomic with what follows, but the master checks names again.
+ * errors. They are not atomic with what follows, but the master checks names and modes again.
  *
  * @param path as GFS has it
  * @param above what exists of the way to it, from the root on; left out if nothing needs it
- * @param user empty if no permission is checked
+ * @param modes those of the caller
  */
-record Lookup(
-    String path, Optional<FileStatus> found, List<FileStatus> above, Optional<String> user) {
-
-  static final int READ = 4;
-  static final int WRITE = 2;
-  static final int EXECUTE = 1;
-
-  private static final int STICKY = 1 << 9;
-  private static final int OPEN_FOLDER = Integer.parseInt("777", 8);
-  private static final int OPEN_FILE = Integer.parseInt("666", 8);
+record Lookup(String path, Optional<FileStatus> found, List<FileStatus> above, ModeRules modes) {
 
   /** Folders of the way that are asked for at once. */
   private static final int AT_ONCE = 8;
 
   /** Fails if the user may not pass one of the folders above. */
-  static CompletionStage<Lookup> of(Gfs gfs, String path, Optional<String> user) {
+  static CompletionStage<Lookup> of(Gfs gfs, String path, ModeRules modes, boolean needsWay) {
     return find(gfs, path)
         .thenCompose(
             found ->
-                (found.isPresent() && user.isEmpty()
+                (found.isPresent() && !modes.by().checked() && !needsWay
                         ? completedFuture(List.<FileStatus>of())
                         : walk(gfs, path, new ArrayList<>()))
-                    .thenApply(above -> new Lookup(path, found, above, user).passed()));
+                    .thenApply(above -> new Lookup(path, found, above, modes).passed()));
   }
 
   private static CompletableFuture<Optional<FileStatus>> find(Gfs gfs, String path) {
@@ -83,7 +75,7 @@ record Lookup(
   }
 
   private Lookup passed() {
-    above.stream().filter(Lookup::isFolder).forEach(folder -> demand(folder, EXECUTE));
+    modes.requirePassing(above);
     return this;
   }
 
@@ -99,12 +91,6 @@ record Lookup(
     return (folder.equals("/") ? "" : folder) + "/" + name;
   }
 
-  /** What has no permission, because it was not made through this port, is open to all. */
-  static int permission(FileStatus file) {
-    int set = file.attributes().permission();
-    return set >= 0 ? set : isFolder(file) ? OPEN_FOLDER : OPEN_FILE;
-  }
-
   boolean hasFolder() {
     return found.filter(Lookup::isFolder).isPresent();
   }
@@ -114,16 +100,14 @@ record Lookup(
     return above.size() == path.chars().filter(c -> c == '/').count();
   }
 
-  /** The folders on the way that do not exist, from the top down. */
-  List<String> missingAbove() {
-    return found.isPresent() ? List.of() : way(path, above.size()).toList();
-  }
-
   /** What is there, if the user has these rights to it. */
   FileStatus existing(int rights) {
     FileStatus file =
         found.orElseThrow(() -> Kind.NOT_FOUND.because("File does not exist: " + path));
-    demand(file, rights);
+    modes.require(file, rights);
+    if ((rights & ModeRules.WRITE) != 0) {
+      modes.requireWrite(Stream.concat(above.stream(), Stream.of(file)).toList());
+    }
     return file;
   }
 
@@ -145,9 +129,7 @@ record Lookup(
 
   FileStatus owned() {
     FileStatus file = existing(0);
-    if (!owns(file)) {
-      throw denied("is not the owner of", file);
-    }
+    modes.requireOwner(above, file);
     return file;
   }
 
@@ -160,34 +142,6 @@ record Lookup(
     if (!isFolder(nearest)) {
       throw Kind.PARENT_IS_A_FILE.because(nearest.path() + " is a file");
     }
-    demand(nearest, WRITE);
-    if (found.isPresent() && (permission(nearest) & STICKY) != 0 && !owns(nearest)) {
-      owned();
-    }
-  }
-
-  private boolean owns(FileStatus file) {
-    String owner = file.attributes().owner();
-    return owner.isEmpty() || user.stream().allMatch(owner::equals);
-  }
-
-  /** Nobody tells the port who is in a group, so all but the owner get the group's rights too. */
-  private void demand(FileStatus file, int rights) {
-    int bits = permission(file);
-    int granted = owns(file) ? bits >> 6 : (bits >> 3) | bits;
-    if (user.isPresent() && (granted & rights) != rights) {
-      String lacking =
-          (rights & ~granted & WRITE) != 0
-              ? "write"
-              : (rights & ~granted & READ) != 0 ? "read" : "enter";
-      throw denied("may not " + lacking, file);
-    }
-  }
-
-  private RemoteException denied(String what, FileStatus file) {
-    return Kind.DENIED.because(
-        "Permission denied: %s %s %s (owner %s, permission %o)"
-            .formatted(
-                user.orElse(""), what, file.path(), file.attributes().owner(), permission(file)));
+    modes.requireNaming(above, found);
   }
 }

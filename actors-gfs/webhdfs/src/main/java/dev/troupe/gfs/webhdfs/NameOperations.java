@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.rights.ModeRules;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,15 @@ final class NameOperations {
   }
 
   CompletionStage<Boolean> mkdirs(Lookup at) {
-    int permission = request.permission().orElse(FOLDER_PERMISSION);
+    Call making = call.making(FOLDER_PERMISSION);
     if (at.hasFolder()) {
       return completedFuture(true);
     }
     at.mayChangeName();
-    return gfs.mkdirs(at.path())
-        .thenCompose(made -> call.label(at, permission))
+    return making
+        .gfs()
+        .mkdirs(at.path())
+        .thenCompose(made -> making.label(at.path()))
         .thenApply(done -> true);
   }
 
@@ -132,13 +135,13 @@ final class NameOperations {
             .orElseGet(() -> GfsSettings.of(call.system().settings().config()).replication());
     return at.found().isEmpty() || at.hasFolder()
         ? completedFuture(false)
-        : gfs.setReplication(at.file(Lookup.WRITE).path(), replicas).thenApply(done -> true);
+        : gfs.setReplication(at.file(ModeRules.WRITE).path(), replicas).thenApply(done -> true);
   }
 
   CompletionStage<Done> setTimes(Lookup at) {
     long modified = request.number("modificationtime", -1, Long.MAX_VALUE).orElse(-1L);
     long accessed = request.number("accesstime", -1, Long.MAX_VALUE).orElse(-1L);
-    return gfs.setTimes(at.existing(Lookup.WRITE).path(), modified, accessed);
+    return gfs.setTimes(at.existing(ModeRules.WRITE).path(), modified, accessed);
   }
 
   CompletionStage<Done> setPermission(Lookup at) {
@@ -152,6 +155,8 @@ final class NameOperations {
     if (owner.isEmpty() && group.isEmpty()) {
       throw RemoteException.badParameter("owner", "neither it nor group is given");
     }
-    return gfs.setOwner(at.owned().path(), owner.orElse(null), group.orElse(null));
+    // Names that are only claimed include no administrator, who alone could give a file away.
+    Gfs setter = call.caller().user().isPresent() ? gfs : call.unchecked();
+    return setter.setOwner(at.owned().path(), owner.orElse(null), group.orElse(null));
   }
 }

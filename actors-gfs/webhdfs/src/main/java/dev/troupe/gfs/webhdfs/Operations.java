@@ -129,8 +129,9 @@ final class Operations implements HttpProtocol {
               .usage()
               .thenApply(all -> Responses.json("FsStatus", HdfsJson.usage(all)));
       default -> {
-        Optional<String> checked = request.user().filter(any -> settings.checkPermissions());
-        Call call = new Call(caller, setup.gfs().get(), checked, system);
+        Call call =
+            new Call(
+                caller, setup.gfs().get(), caller.requester(settings.checkPermissions()), system);
         yield call.lookup()
             .thenCompose(
                 at ->

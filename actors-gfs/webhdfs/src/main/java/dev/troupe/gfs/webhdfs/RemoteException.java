@@ -79,6 +79,8 @@ final class RemoteException extends RuntimeException {
     Throwable cause = GfsException.unwrapped(failure);
     if (cause instanceof RemoteException known) {
       return known;
+    } else if (GfsException.isDenial(cause)) {
+      return Kind.DENIED.because(cause.getMessage());
     } else if (cause instanceof GfsException refused) {
       return refused
           .exceededQuota()

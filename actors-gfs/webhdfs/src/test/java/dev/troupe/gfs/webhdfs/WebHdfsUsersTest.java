@@ -4,6 +4,7 @@ import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.gfs.Requester;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
@@ -102,6 +103,56 @@ class WebHdfsUsersTest {
     String request = "PUT /.mapreduce/sort-1?op=MKDIRS";
     assertThat(Wire.ask(port, request, AS_ANN).status()).isEqualTo(403);
     assertThat(Wire.ask(port, request, "Authorization: Bearer roots").status()).isEqualTo(200);
+  }
+
+  @Test
+  void aModeHoldsForTheLoginWhateverNameItClaims() throws IOException {
+    Right team = Right.parse("gfs:/team", true);
+    Users.get(nodes.system())
+        .update(List.of(ROOT, User.of("ann", "anns", team), User.of("bob", "bobs", team)));
+    String steps =
+        """
+        anns 201 PUT /team/own/f?op=CREATE&data=true&permission=660
+        anns 201 PUT /team/free?op=CREATE&data=true
+        bobs 403 GET /team/own/f?op=OPEN&user.name=ann
+        bobs 403 POST /team/free?op=CONCAT&sources=/team/own/f
+        bobs 403 PUT /team/own/f?op=SETOWNER&owner=bob
+        anns 403 PUT /team/own/f?op=SETOWNER&owner=bob
+        bobs 200 POST /team/free?op=APPEND&data=true
+        roots 200 GET /team/own/f?op=OPEN&data=true&user.name=bob
+        anns 201 PUT /team/own/in/g?op=CREATE&data=true
+        anns 200 PUT /team/own?op=SETPERMISSION&permission=700
+        anns 200 PUT /team/own/in?op=CREATESNAPSHOT&snapshotname=s
+        bobs 403 DELETE /team?op=DELETE&recursive=true
+        bobs 200 PUT /team/own?op=RENAME&destination=/team/moved
+        bobs 403 GET /team/own/in/.snapshot/s/g?op=OPEN&data=true
+        bobs 403 DELETE /team/own/in?op=DELETESNAPSHOT&snapshotname=s
+        anns 200 GET /team/own/in/.snapshot/s/g?op=OPEN&data=true
+        roots 200 PUT /team/moved?op=SETOWNER&owner=bob
+        bobs 200 GET /team/moved/in/g?op=OPEN&data=true
+        """;
+    for (String step : steps.lines().toList()) {
+      String[] words = step.split(" ", 3);
+      Wire.Answer answer = Wire.ask(port, words[2], "Authorization: Bearer " + words[0]);
+      assertThat(answer.status()).as("%s: %s", step, answer.body()).hasToString(words[1]);
+    }
+  }
+
+  @Test
+  void usersOfOneClientWriteAtTheSameTime() {
+    List<String> users = List.of("ann", "bob");
+    var uploads =
+        users.stream()
+            .map(
+                user ->
+                    nodes
+                        .gfs()
+                        .onBehalfOf(new Requester(user, true, 0600))
+                        .writeString("/both/" + user, user))
+            .toList();
+    assertThat(uploads.stream().map(upload -> await(upload).attributes().owner())).isEqualTo(users);
+    assertThat(users.stream().map(user -> await(nodes.gfs().readString("/both/" + user))))
+        .isEqualTo(users);
   }
 
   @Test

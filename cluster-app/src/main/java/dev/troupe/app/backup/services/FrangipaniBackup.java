@@ -263,13 +263,17 @@ final class FrangipaniBackup implements FileService {
 
   @Override
   public void finishFolder(Entry entry) {
-    int mode = live.await(fs -> fs.stat(entry.path(), false)).mode() & 07777;
+    FileStatus now = live.await(fs -> fs.stat(entry.path(), false));
+    int mode = now.mode() & 07777;
     if ((mode & 01777) == UNFINISHED) {
       setAttributes(entry.path(), entry);
     } else {
       Instant modified = Instant.parse(entry.modified());
       Instant accessed = Instant.parse(entry.accessed());
-      Attributes kept = new Attributes(entry.narrowing(mode), null, null, modified, accessed, null);
+      // SFTP makes a home for user 0, which the narrower mode would close to its user.
+      Integer owner = now.uid() == 0 ? Integer.valueOf(entry.owner()) : null;
+      Attributes kept =
+          new Attributes(entry.narrowing(mode), owner, null, modified, accessed, null);
       live.await(fs -> fs.setAttributes(entry.path(), false, kept));
     }
   }

@@ -249,7 +249,7 @@ public final class GfsBackup implements FileService {
   @Override
   public void create(Entry entry, Pieces pieces) {
     switch (entry.kind()) {
-      case FOLDER -> await(gfs.mkdirs(entry.path()));
+      case FOLDER -> await(GfsWriter.making(gfs, entry).mkdirs(entry.path()));
       case RECORDS -> createTogether(List.of(entry), pieces);
       default -> new GfsWriter(connection, pieces).writePlain(entry);
     }

@@ -10,6 +10,7 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.RecordFormat;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import java.nio.ByteOrder;
 import java.time.Instant;
@@ -48,11 +49,16 @@ final class GfsWriter {
     this.pieces = pieces;
   }
 
+  /** A file or folder has its mode from the start, since users may be at work. */
+  static Gfs making(Gfs gfs, Entry entry) {
+    return gfs.onBehalfOf(new Requester("", false, entry.permission()));
+  }
+
   void writePlain(Entry entry) {
     WriteOptions options = new WriteOptions(true, entry.replication(), entry.chunkSize());
     await(
         bytes(entry, 0, entry.pieces().size())
-            .runWith(gfs.write(entry.draftPath(), options), connection.system()));
+            .runWith(making(gfs, entry).write(entry.draftPath(), options), connection.system()));
     publish(entry);
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.gfs.s3.auth;
 
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.s3.body.ChunkSignatures;
 import dev.troupe.gfs.s3.wire.ObjectName;
 import dev.troupe.gfs.s3.wire.Operation;
@@ -63,6 +64,10 @@ public record Caller(
         && request.copySource().isEmpty()
         && !mayWrite(name)
         && mayWriteWithin(name.path());
+  }
+
+  public Requester requester() {
+    return login.map(Requester::of).orElse(Requester.NONE);
   }
 
   public boolean mayWriteWithin(String folder) {

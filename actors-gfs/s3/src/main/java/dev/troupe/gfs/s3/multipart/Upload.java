@@ -2,11 +2,14 @@ package dev.troupe.gfs.s3.multipart;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ObjectKey;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectPage;
 import dev.troupe.gfs.objects.StoredObject;
+import dev.troupe.gfs.rights.ModeRules;
+import dev.troupe.gfs.rights.UserRights;
 import dev.troupe.gfs.s3.body.Algorithm;
 import dev.troupe.gfs.s3.body.Checksum;
 import dev.troupe.gfs.s3.operations.Call;
@@ -46,7 +49,7 @@ record Upload(
     String checksumType) {
 
   /** No bucket's name begins with a dot, so no request reaches it. */
-  static final String ROOT = "/.s3-uploads";
+  static final String ROOT = UserRights.UPLOADS_FOLDER;
 
   private static final String KEY = "key";
   private static final int TIME_DIGITS = 12;
@@ -69,10 +72,11 @@ record Upload(
             found -> found.filter(it -> it.name.equals(call.name())).orElseThrow(Upload::missing));
   }
 
-  /** All of a bucket, the oldest first. */
-  static Source<Upload, ?> all(Storage storage, String bucket) {
+  /** All of a bucket that the user may continue, the oldest first. */
+  static Source<Upload, ?> all(Storage storage, String bucket, Requester by) {
     return storage
         .folders(folderOf(bucket), "")
+        .filter(folder -> new ModeRules(by).allows(folder, ModeRules.READ))
         .mapAsync(8, folder -> find(storage, bucket, Storage.nameOf(folder)))
         .mapConcat(found -> found.stream().toList());
   }

@@ -2,6 +2,7 @@ package dev.troupe.gfs.s3.multipart;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.s3.operations.Storage;
 import dev.troupe.gfs.s3.wire.S3Error;
 import dev.troupe.gfs.s3.wire.S3Failure;
@@ -53,7 +54,7 @@ public final class UploadExpiry {
 
   private CompletionStage<Done> sweep(String bucket, long since) {
     Source<Done, ?> aborted =
-        Upload.all(storage, bucket)
+        Upload.all(storage, bucket, Requester.NONE)
             .takeWhile(upload -> upload.startedMillis() < since)
             .mapAsync(1, upload -> abortIfIdle(upload, since));
     return storage

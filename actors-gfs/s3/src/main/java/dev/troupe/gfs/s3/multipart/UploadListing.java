@@ -48,7 +48,7 @@ public final class UploadListing {
 
   public CompletionStage<HttpResponse> answer() {
     Source<Entry, ?> entries =
-        Upload.all(call.storage(), call.name().bucket())
+        Upload.all(call.storage(), call.name().bucket(), call.caller().requester())
             .filter(upload -> upload.name().key().startsWith(request.text("prefix")))
             .filter(upload -> call.caller().mayRead(upload.name()))
             .map(this::entryOf)

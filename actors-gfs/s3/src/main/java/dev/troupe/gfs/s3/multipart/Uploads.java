@@ -1,5 +1,6 @@
 package dev.troupe.gfs.s3.multipart;
 
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.objects.Condition;
 import dev.troupe.gfs.objects.JoinRules;
 import dev.troupe.gfs.objects.ObjectPage;
@@ -44,8 +45,12 @@ public final class Uploads {
             .add("UploadId", upload.id())
             .response()
             .addHeaders(Responses.with(upload.checksumHeaders()).getHeaders());
+    // The parts lie outside the key's folder, so only the user who begins an upload gets at them.
+    Requester by = call.caller().requester();
+    Storage own = storage.onBehalfOf(call.caller().login().isEmpty() ? by : by.making(0700));
     return call.bucket()
-        .thenCompose(bucket -> call.objects().createBucket(upload.folder(), upload.stored()))
+        .thenCompose(bucket -> storage.gfs().checkWrite(call.name().path()))
+        .thenCompose(allowed -> own.objects().createBucket(upload.folder(), upload.stored()))
         .thenCompose(folder -> charge(upload))
         .thenApply(done -> answer);
   }
@@ -137,6 +142,7 @@ public final class Uploads {
   /** Those of a bucket that was deleted. */
   public CompletionStage<HttpResponse> abortAll() {
     return storage
+        .onBehalfOf(Requester.NONE)
         .gfs()
         .deleteForGood(Upload.folderOf(call.name().bucket()), true)
         .exceptionally(S3Failure.recover(Done::done, S3Error.NO_SUCH_KEY))

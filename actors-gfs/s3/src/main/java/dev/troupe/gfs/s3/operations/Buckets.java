@@ -1,6 +1,7 @@
 package dev.troupe.gfs.s3.operations;
 
 import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.StoredObject;
 import dev.troupe.gfs.s3.wire.ObjectName;
@@ -36,7 +37,10 @@ public final class Buckets {
   public CompletionStage<HttpResponse> list() {
     int most = request.number("max-buckets", 1, MOST_LISTED).orElse(MOST_LISTED);
     Source<FileStatus, ?> listed =
-        call.storage().folders("/", request.text("continuation-token")).filter(this::isListed);
+        call.storage()
+            .onBehalfOf(Requester.NONE)
+            .folders("/", request.text("continuation-token"))
+            .filter(this::isListed);
     return call.storage().run(listed.take(most + 1L), Sink.seq()).thenApply(all -> page(all, most));
   }
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.gfs.objects.StoredObject;
 import dev.troupe.gfs.s3.body.Documents;
@@ -31,6 +32,11 @@ public record Storage(
 
   public Gfs gfs() {
     return client.get();
+  }
+
+  /** The same, held to the modes that hold for this user. */
+  public Storage onBehalfOf(Requester user) {
+    return new Storage(system, () -> gfs().onBehalfOf(user), transfers, documents);
   }
 
   public ObjectStore objects() {

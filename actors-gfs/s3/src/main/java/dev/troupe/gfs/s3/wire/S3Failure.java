@@ -41,6 +41,8 @@ public final class S3Failure extends RuntimeException {
       return known;
     } else if (cause instanceof ObjectException declined) {
       return errorOf(declined.problem()).because(declined.getMessage());
+    } else if (GfsException.isDenial(cause)) {
+      return S3Error.ACCESS_DENIED.because(cause.getMessage());
     } else if (cause instanceof GfsException refused) {
       S3Error error =
           refused.exceededQuota().isPresent() ? S3Error.QUOTA_EXCEEDED : errorOf(refused.why());
