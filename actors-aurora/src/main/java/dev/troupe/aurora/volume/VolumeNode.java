@@ -86,7 +86,7 @@ public final class VolumeNode {
   /** Starts them on a member of a Pekko cluster; once. */
   public static VolumeNode start(ActorSystem<?> system) {
     VolumeSettings settings = VolumeSettings.of(system.settings().config());
-    KeptSettings.require(system.settings().config(), "troupe.aurora.journal-plugin");
+    KeptSettings.require(system.settings().config(), "troupe.aurora.volume.journal-plugin");
     ClusterNode node = ClusterNode.get(system);
     List<String> manager = standBy(system);
     VolumeRoom room = new VolumeRoom(node, ROLE, settings);
