@@ -9,6 +9,8 @@ class SeededParts implements WorldParts {
   /** Tests rely on the exact runs of lower seeds, which have neither. */
   static final long FIRST_SEED = 10_000;
 
+  private static final long FIRST_WITH_GROUP_IDS = 100_000;
+
   private final long seed;
 
   SeededParts(long seed) {
@@ -18,6 +20,11 @@ class SeededParts implements WorldParts {
   @Override
   public boolean isThrifty() {
     return seed >= FIRST_SEED && seed % 7 != 0;
+  }
+
+  @Override
+  public boolean hasGroupIds() {
+    return seed >= FIRST_WITH_GROUP_IDS;
   }
 
   @Override
