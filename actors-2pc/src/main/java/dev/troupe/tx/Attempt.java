@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -198,35 +199,41 @@ final class Attempt implements Transaction {
     return parts.size() > 1;
   }
 
-  /** The entity's state after the change; a change of null only reads. */
-  synchronized CompletionStage<Payload> change(Site entity, String entityId, Payload change) {
+  /** The entity's state after the step. */
+  synchronized <S> CompletionStage<S> change(EntityStep<S> call) {
+    Site entity = call.entity();
+    String entityId = call.entityId();
+    Payload change = call.change();
     Part part = part(entity);
     int step = ++part.steps;
     part.changed |= change != null;
     count(step == 1 ? Sizes.of(entity) : 0);
     count(Sizes.of(entityId, change == null ? null : change.bytes()));
-    Function<Caller, Request> request = caller -> new Change(caller, id, step, entityId, change);
-    CompletableFuture<Changed> answer =
-        part.lastStep
-            .thenCompose(before -> calls.ask(entity, deadline, Changed.class, request))
-            .thenApply(changed -> noted(entity, changed));
+    BiFunction<Payload, Payload, CompletableFuture<Changed>> send =
+        (sent, next) ->
+            calls
+                .ask(
+                    entity,
+                    deadline,
+                    Changed.class,
+                    caller -> new Change(caller, id, step, entityId, sent, next))
+                .thenApply(changed -> noted(entity, changed));
+    CompletableFuture<EntityStep.Result<S>> answer =
+        part.lastStep.thenCompose(before -> call.run(send)).thenApply(this::withFirstRefusal);
     part.lastStep = answer;
-    return awaited(answer).thenApply(this::stateUnlessRefused);
+    return awaited(answer).thenApply(EntityStep.Result::stateUnlessRefused);
   }
 
-  private synchronized Changed noted(Site entity, Changed changed) {
+  private Changed noted(Site entity, Changed changed) {
     note(entity, changed.ticket());
-    if (changed.refusal() != null && refusal == null) {
-      refusal = new TxException(Reason.REFUSED, changed.refusal());
-    }
     return changed;
   }
 
-  private synchronized Payload stateUnlessRefused(Changed changed) {
-    if (changed.refusal() != null) {
-      throw refusal;
+  private synchronized <S> EntityStep.Result<S> withFirstRefusal(EntityStep.Result<S> result) {
+    if (refusal == null) {
+      refusal = result.refusal();
     }
-    return changed.state();
+    return result.refusal() == null ? result : new EntityStep.Result<>(null, refusal);
   }
 
   private Part part(Site site) {

@@ -1,9 +1,11 @@
 package dev.troupe.tx;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -21,9 +23,23 @@ public final class Entities<S, C> {
   private final String type;
   private final Function<String, S> initial;
   private final BiFunction<S, C, S> rule;
+  private final Supplier<Optional<String>> objection;
 
   Entities(
       ActorSystem<?> system, String type, Function<String, S> initial, BiFunction<S, C, S> rule) {
+    this(system, type, initial, rule, Optional::empty);
+  }
+
+  /**
+   * @param objection says why no entity may be used at the moment
+   */
+  Entities(
+      ActorSystem<?> system,
+      String type,
+      Function<String, S> initial,
+      BiFunction<S, C, S> rule,
+      Supplier<Optional<String>> objection) {
+    this.objection = objection;
     this.serialization = SerializationExtension.get(system);
     this.type = Site.ofEntity(type, "").name(); // which checks it
     this.initial = Objects.requireNonNull(initial);
@@ -38,7 +54,8 @@ public final class Entities<S, C> {
   /**
    * Passes a change to the entity, where it lasts if the transaction commits. Changes of one entity
    * apply in the order of the calls. If the entity refuses, the stage fails with {@link
-   * TxException.Reason#REFUSED}, and so does the transaction, whatever its body does.
+   * TxException.Reason#REFUSED}, and so does the transaction, whatever its body does. {@link
+   * TxException#refusal} then has what the rule has thrown.
    *
    * @return the state after the change
    * @throws IllegalArgumentException if the change has no serializer, or does not survive it
@@ -61,20 +78,26 @@ public final class Entities<S, C> {
     if (!(transaction instanceof Attempt attempt)) {
       throw new IllegalArgumentException("not the Transaction that `run` has given to the body");
     }
-    return attempt.including(
-        attempt
-            .change(Site.ofEntity(type, EntityKey.of(entityId)), entityId, change)
-            .thenApply(state -> state.open(serialization)));
+    Optional<String> why = objection.get();
+    if (why.isPresent()) {
+      throw TxException.refused(why.get(), null);
+    }
+    Site entity = Site.ofEntity(type, EntityKey.of(entityId));
+    return attempt.including(attempt.change(new EntityStep<>(this, entity, entityId, change)));
   }
 
-  /** Runs at the entity. The state is null before its first commit, and the change for a read. */
+  /** The state is null before its first commit, and the change for a read. */
   Payload after(String entityId, Payload state, Payload change) {
-    S before = state == null ? firstState(entityId) : state.open(serialization);
-    if (state != null && change == null) {
-      return state;
-    }
-    S next = change == null ? before : rule.apply(before, change.open(serialization));
-    return write(next);
+    return state != null && change == null ? state : write(next(entityId, state, change));
+  }
+
+  S next(String entityId, Payload state, Payload change) {
+    S before = state == null ? firstState(entityId) : open(state);
+    return change == null ? before : rule.apply(before, change.open(serialization));
+  }
+
+  S open(Payload state) {
+    return state.open(serialization);
   }
 
   /** A copy, since the rule may change a shared object. A mere "none yet" needs no serializer. */

@@ -92,6 +92,8 @@ final class EntityLock {
     if (ask.step() == holder.step + 1) {
       holder.step++;
       holder.answer = apply(ask);
+    } else if (ask.step() == holder.step && ask.next() != null && holder.answer.unread()) {
+      holder.answer = adopt(ask.next(), true);
     }
     if (ask.step() == holder.step) {
       reply(ask.caller(), holder.answer);
@@ -104,22 +106,22 @@ final class EntityLock {
   }
 
   private Changed apply(Change ask) {
-    Payload next;
     try {
-      next = rules.after(ask.entityId(), holder.state, ask.change());
+      return adopt(rules.after(ask.entityId(), holder.state, ask.change()), ask.change() != null);
     } catch (RuntimeException | AssertionError e) {
-      return refusal(TxException.describe(e));
+      String why = self.id() + " refuses: " + TxException.describe(e);
+      return new Changed(holder.ticket, holder.state, why, true, e instanceof Payload.Unreadable);
     }
-    if (next.bytes().length > setup.settings().maxBytes()) {
-      return refusal("its state would be over the limit troupe.tx.max-bytes");
-    }
-    holder.state = next;
-    holder.changed |= ask.change() != null;
-    return new Changed(holder.ticket, next, null);
   }
 
-  private Changed refusal(String why) {
-    return new Changed(holder.ticket, null, self.id() + " refuses: " + why);
+  private Changed adopt(Payload next, boolean changed) {
+    if (next.bytes().length > setup.settings().maxBytes()) {
+      String why = self.id() + " refuses: its state would be over the limit troupe.tx.max-bytes";
+      return new Changed(holder.ticket, null, why, false, false);
+    }
+    holder.state = next;
+    holder.changed |= changed;
+    return new Changed(holder.ticket, next, null, false, false);
   }
 
   /** Ends the work, and frees the lock; empty if the transaction has not had it all the time. */

@@ -24,14 +24,16 @@ public final class ShardedEntities {
   /**
    * Starts the type's shard region, and the {@link TxNode}. Call it at the start of every member;
    * with {@code troupe.tx.sharding.role}, of the voters and of those with that role or a use for
-   * the entities. As in Pekko, the first call of a name counts.
+   * the entities. A further call with the same functions returns the same entities.
    *
    * <p>States and changes need serializers in {@code pekko.actor.serialization-bindings}. Both
-   * functions run in the entity, must not block, and may run for an attempt that does not commit.
+   * functions run in the entity or in the caller, must not block, and may run for an attempt that
+   * does not commit.
    *
    * @param type 1 to 48 letters, digits, '-' and '_'; the journal has the entities under it
    * @param initial the state of the entity with this id before its first commit
    * @param rule the state after a change; it throws to refuse the change
+   * @throws IllegalArgumentException if this member has started the type with other functions
    */
   public static <S, C> Entities<S, C> init(
       ClassicActorSystemProvider provider,
@@ -39,7 +41,14 @@ public final class ShardedEntities {
       Function<String, S> initial,
       BiFunction<S, C, S> rule) {
     ActorSystem<?> system = Adapter.toTyped(provider.classicSystem());
-    Entities<S, C> entities = new Entities<>(system, type, initial, rule);
+    EntityTypes types = EntityTypes.ID.of(system);
+    Entities<S, C> entities = new Entities<>(system, type, initial, rule, types::disagreement);
+    int shards = settings(system).numberOfShards();
+    return types.start(type, initial, rule, shards, () -> start(system, type, entities));
+  }
+
+  private static <S, C> Entities<S, C> start(
+      ActorSystem<?> system, String type, Entities<S, C> entities) {
     TxNode node = TxNode.get(system);
     ClusterNode.get(system).openMastersJournal();
     DeathWatchRepair.start(system);

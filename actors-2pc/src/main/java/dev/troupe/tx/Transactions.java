@@ -252,9 +252,7 @@ public final class Transactions {
             (result, failure) -> {
               Throwable cause = TxException.unwrap(failure);
               Duration pause =
-                  cause instanceof TxException refusal && refusal.reason().passes()
-                      ? backoff(id)
-                      : null;
+                  cause instanceof TxException refusal && refusal.passes() ? backoff(id) : null;
               if (pause != null && !setup.isOver(deadline - pause.toNanos())) {
                 system
                     .scheduler()

@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
@@ -19,7 +20,7 @@ public final class TxException extends RuntimeException {
     CONFLICT,
     /** A site has too many transactions. */
     BUSY,
-    /** A site does not answer. */
+    /** A site does not answer, or an entity needs another version of the application than this. */
     UNAVAILABLE,
     /** The transaction was open for longer than {@code troupe.tx.time-limit}. */
     TIMED_OUT,
@@ -36,10 +37,41 @@ public final class TxException extends RuntimeException {
   }
 
   private final Reason reason;
+  private Throwable refusal;
+  private boolean outdated;
 
   TxException(Reason reason, String why) {
     super(why);
     this.reason = reason;
+  }
+
+  /**
+   * @param thrown by an entity's rule; null for any other refusal
+   */
+  static TxException refused(String why, Throwable thrown) {
+    TxException refused = new TxException(Reason.REFUSED, why);
+    refused.refusal = thrown;
+    refused.initCause(thrown);
+    return refused;
+  }
+
+  /** Another process may do better, but no further attempt of this one. */
+  static TxException outdated(String why, Throwable cause) {
+    TxException outdated = new TxException(Reason.UNAVAILABLE, why);
+    outdated.outdated = true;
+    outdated.initCause(cause);
+    return outdated;
+  }
+
+  boolean passes() {
+    return reason.passes() && !outdated;
+  }
+
+  /**
+   * Gives the exception by which an entity's rule has refused its change, if it is of this type.
+   */
+  public <X extends Throwable> Optional<X> refusal(Class<X> type) {
+    return Optional.ofNullable(refusal).filter(type::isInstance).map(type::cast);
   }
 
   public Reason reason() {

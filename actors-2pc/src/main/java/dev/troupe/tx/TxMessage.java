@@ -55,12 +55,21 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    *
    * @param step 1 for the transaction's first at this entity
    * @param change null to read
+   * @param next null, unless this repeats a step that the entity could not read, with its result
    */
-  record Change(Caller caller, TxId id, int step, String entityId, Payload change)
+  @Growing
+  record Change(Caller caller, TxId id, int step, String entityId, Payload change, Payload next)
       implements Request {}
 
-  /** The state as the transaction sees it; or else why the entity's rules refuse the change. */
-  record Changed(Ticket ticket, Payload state, String refusal) implements Answer {}
+  /**
+   * The state as the transaction sees it; or else why the entity has not made the change.
+   *
+   * @param showsState a refusal comes with the state before the step, null if there is none yet
+   * @param unread the entity's version of the application cannot read the change or the state
+   */
+  @Growing
+  record Changed(Ticket ticket, Payload state, String refusal, boolean showsState, boolean unread)
+      implements Answer {}
 
   /**
    * Of a client, or of the search for deadlocks. It has no effect once the participant has voted.

@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class SimSharding {
   private static final String TYPE = "cell";
+  static final String OUTDATED = "n3";
   static final String REGION = "region";
 
   record Envelope(String key, TxMessage message) implements KryoMessage {}
@@ -68,11 +69,23 @@ final class SimSharding {
     return Long.toString(balance);
   }
 
+  /** One node hosts its entities with an earlier version, which cannot read half of the changes. */
+  private String afterOn(String node, String state, String change) {
+    if (node.equals(OUTDATED) && change.hashCode() % 2 == 0) {
+      world.count("changes that an entity cannot read");
+      throw new Payload.Unreadable("this version loses " + change, null);
+    }
+    return after(state, change);
+  }
+
   void start(ActorContext<?> root, String node, TxSetup setup) {
     Entities<String, String> own =
         new Entities<>(root.getSystem(), TYPE, id -> "", SimSharding::after);
     entities.put(node, own);
-    ActorRef<Object> region = root.spawnAnonymous(region(setup, own));
+    Entities<String, String> hosted =
+        new Entities<>(
+            root.getSystem(), TYPE, id -> "", (state, change) -> afterOn(node, state, change));
+    ActorRef<Object> region = root.spawnAnonymous(region(setup, hosted));
     regions.put(node, region);
     setup.network().register(REGION, Envelope.class, region);
   }

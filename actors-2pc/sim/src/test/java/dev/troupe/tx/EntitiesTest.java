@@ -43,6 +43,54 @@ class EntitiesTest extends TxScene {
   }
 
   @Test
+  void theClientRunsAChangeThatTheEntitysVersionCannotRead() {
+    beginOnGroup("");
+    world.sharding.moveAllTo(SimSharding.OUTDATED);
+    var all =
+        run(
+            tx ->
+                change(tx, "e", "b")
+                    .thenCompose(b -> change(tx, "e", "c"))
+                    .thenCompose(c -> change(tx, "e", "d")));
+    assertThat(world.await(all)).isEqualTo("bcd");
+    assertThat(sent)
+        .filteredOn(one -> one.message() instanceof TxMessage.Change ask && ask.next() != null)
+        .isNotEmpty();
+    assertThat(state("e")).isEqualTo("bcd");
+  }
+
+  @Test
+  void aStateThatTheClientHasWorkedOutCountsOnlyUnderTheSameLock() {
+    beginOnGroup("");
+    world.sharding.moveAllTo(SimSharding.OUTDATED);
+    Predicate<Sent> result =
+        one -> one.message() instanceof TxMessage.Change ask && ask.next() != null;
+    lose(result);
+    var slow = run(tx -> change(tx, "e", "b"));
+    runUntil(result);
+    world.sharding.passivateAllOn(SimSharding.OUTDATED);
+    pass(10);
+    var quick = run(tx -> change(tx, "e", "a"));
+    assertThat(world.await(quick)).isEqualTo("a");
+    lose(one -> false);
+    assertThat(world.await(slow)).isEqualTo("ab");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-1000001", "-1000002"}) // of which the entity reads one
+  void theCallerGetsTheExceptionOfTheRule(String debit) {
+    beginOnGroup("");
+    world.sharding.moveAllTo(SimSharding.OUTDATED);
+    var refused =
+        run(tx -> change(tx, "e", debit))
+            .handle((state, failure) -> (TxException) TxException.unwrap(failure));
+    TxException failure = world.await(refused);
+    assertThat(failure.reason()).isEqualTo(TxException.Reason.REFUSED);
+    assertThat(failure.refusal(IllegalStateException.class).orElseThrow()).hasMessage("not enough");
+    assertThat(failure.refusal(ArithmeticException.class)).isEmpty();
+  }
+
+  @Test
   void aPassivatedEntityLearnsOfAnAbortThatACrashOfAllNodesHasCaused() {
     beginOnGroup("");
     lose(to(world.a, Prepare.class));

@@ -79,7 +79,7 @@ class EntityValuesTest {
     Payload old = new Payload(now.serializer(), now.manifest(), bytes, sums, null);
 
     for (Payload change : new Payload[] {null, Payload.of(serialization, 1L)}) {
-      assertThatThrownBy(() -> accounts.after("a", old, change))
+      assertThatThrownBy(() -> accounts.open(accounts.after("a", old, change)))
           .hasMessageContainingAll("loses or alters Account.coins", "migration");
     }
     Payload ofFormat5 = new Payload(now.serializer(), now.manifest(), now.bytes(), Map.of(), null);

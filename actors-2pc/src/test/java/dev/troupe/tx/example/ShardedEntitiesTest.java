@@ -125,6 +125,24 @@ public class ShardedEntitiesTest {
   }
 
   @Test
+  void aTypeHasOneRule() {
+    ActorSystem<?> system = CLUSTER.system("w1");
+    assertThat(accounts(system)).isSameAs(accounts);
+    assertThat(withFee(system, 1_000)).isSameAs(withFee(system, 1_000));
+    assertThatThrownBy(() -> withFee(system, 2_000))
+        .hasMessageContaining("'fee' run with another rule");
+    assertThatThrownBy(
+            () ->
+                ShardedEntities.init(
+                    system, "account", id -> new Money(100), (Money it, Money any) -> it))
+        .hasMessageContaining("'account' run with another rule");
+  }
+
+  private static Entities<Long, Long> withFee(ActorSystem<?> system, long fee) {
+    return ShardedEntities.init(system, "fee", id -> 0L, (sum, more) -> sum + more - fee);
+  }
+
+  @Test
   void everyTransferIsWholeThroughACrashAndALeaveOfTheCoordinatorsNode() {
     List<String> ids = IntStream.range(0, 12).mapToObj(i -> "ring-" + i).toList();
     for (boolean crash : List.of(true, false)) {
