@@ -1,14 +1,11 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.client.AccountRefused;
 import dev.troupe.app.ops.client.NodeRoutes;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,8 +99,8 @@ public final class StatusClient {
         .join();
     if (spoken.isDone()) {
       all.completeOnTimeout(null, LIMIT.toMillis(), TimeUnit.MILLISECONDS).join();
-    } else if (!refusals.isEmpty()) {
-      throw new CommandFailure(ExitCode.FAILED, refusals.peek().getMessage());
+    } else {
+      refusals.forEach(AccountRefused::endCommandIfMeant);
     }
     return answers.stream().map(answer -> answer.getNow(Optional.empty())).toList();
   }
@@ -113,11 +110,7 @@ public final class StatusClient {
       return Optional.of(NodeRoutes.read(place, "/status", FIRST_LIMIT.plus(LIMIT)))
           .filter(StatusClient::isNode);
     } catch (AccountRefused refused) {
-      // If the folder is ours, another account's cluster merely has the same ports.
-      if (place.name().isEmpty()
-          || !(Files.notExists(place.data()) || Files.isWritable(place.data()))) {
-        refusals.add(refused);
-      }
+      refusals.add(refused);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.empty();

@@ -1,6 +1,11 @@
 package dev.troupe.app.ops.client;
 
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.Place;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** A node's HTTP port has turned the command's account away. */
 public final class AccountRefused extends IOException {
@@ -9,9 +14,20 @@ public final class AccountRefused extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  AccountRefused(String address, String why) {
+  private final boolean meant;
+
+  AccountRefused(Place node, String address, String why) {
     super(
         "the node at %s turns this account away: %s. If its cluster has users, %s"
             .formatted(address, why, CommandUser.HINT));
+    Path data = node.data();
+    meant = node.name().isEmpty() || !(Files.notExists(data) || Files.isWritable(data));
+  }
+
+  /** Ends the command, unless its folder is ours and another cluster merely has the same ports. */
+  public void endCommandIfMeant() {
+    if (meant) {
+      throw new CommandFailure(ExitCode.FAILED, getMessage(), this);
+    }
   }
 }

@@ -29,6 +29,9 @@ public final class DataPortAccess {
       if (node.status().filter(it -> it.path("users").asBoolean()).isPresent()) {
         try {
           new ServiceClient(node.place(), "users").call("/users/admin");
+          if (LaneNodes.tls(cluster).isEmpty() && NodeRoutes.isStrangerTo(node.place())) {
+            throw new IOException("without TLS it also admits only the node's own account");
+          }
           return;
         } catch (IOException | CommandFailure e) {
           throw new CommandFailure(

@@ -89,8 +89,21 @@ public final class NodeRoutes {
   public static Optional<JsonNode> get(Place node, String path, Duration limit) {
     try {
       return Optional.of(read(node, path, limit));
+    } catch (AccountRefused refused) {
+      refused.endCommandIfMeant();
+      return Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
+    }
+  }
+
+  /** Whether the node admits this account only by a login. */
+  static boolean isStrangerTo(Place node) throws IOException {
+    HttpURLConnection http = openWithoutUser(node, "/health", CONNECT_LIMIT);
+    try {
+      return refusalOfAccount(http) != null;
+    } finally {
+      http.disconnect();
     }
   }
 
@@ -108,7 +121,7 @@ public final class NodeRoutes {
       http.disconnect();
       http = open(node, path, limit);
       if (refusalOfAccount(http) != null) {
-        throw new AccountRefused(address(node), refusalOfAccount(http));
+        throw new AccountRefused(node, address(node), refusalOfAccount(http));
       }
     }
     if (logsIn && http.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
