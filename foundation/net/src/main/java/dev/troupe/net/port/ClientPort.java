@@ -149,9 +149,7 @@ public final class ClientPort implements AutoCloseable {
     @Override
     public void channelRead(ChannelHandlerContext server, Object accepted) {
       Channel client = (Channel) accepted;
-      access
-          .stranger(client.localAddress(), client.remoteAddress())
-          .ifPresent(client.attr(STRANGER)::set);
+      access.stranger(client).ifPresent(client.attr(STRANGER)::set);
       server.fireChannelRead(client);
     }
   }
