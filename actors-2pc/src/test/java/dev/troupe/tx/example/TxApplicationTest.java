@@ -46,13 +46,14 @@ class TxApplicationTest {
       TxApplication shop = TxApplication.connect(system, LaneSettings.client("shop-1"), voters);
       XaDatabase orders = shop.database("orders", ordersSource);
       XaDatabase ledger = shop.database("ledger", ledgerSource);
-      CompletionStage<Integer> sold = sell(shop, orders, ledger);
+      CompletionStage<Integer> sold =
+          sell(shop, orders, ledger).thenCompose(rows -> sellWithStages(shop, orders, ledger));
       var unused = sold.whenComplete((rows, failure) -> system.terminate());
       system.getWhenTerminated().toCompletableFuture().join();
 
       assertThat(sold).isCompletedWithValue(1);
-      assertThat(update(atOrders, "delete from orders")).isOne();
-      assertThat(update(atLedger, "delete from payments")).isOne();
+      assertThat(update(atOrders, "delete from orders")).isEqualTo(2);
+      assertThat(update(atLedger, "delete from payments")).isEqualTo(2);
     }
   }
 
@@ -64,6 +65,16 @@ class TxApplicationTest {
               orders.execute(tx, connection -> insertOrder(connection));
               return ledger.execute(tx, connection -> pay(connection));
             });
+  }
+
+  private static CompletionStage<Integer> sellWithStages(
+      TxApplication shop, XaDatabase orders, XaDatabase ledger) {
+    return shop.transactions()
+        .run(
+            tx ->
+                orders
+                    .execute(tx, connection -> insertOrder(connection))
+                    .thenCompose(done -> ledger.execute(tx, connection -> pay(connection))));
   }
 
   private static int insertOrder(Connection connection) throws SQLException {
