@@ -203,7 +203,7 @@ public final class ClusterUsers {
         .filter(user -> change.kind() == UserChange.Kind.ADD && !user.tag().isEmpty())
         .map(
             user ->
-                "an earlier user may have had the name %s, so this one has the id %s, and none of that user's jobs; ACLs must name it as sasl:%<s. Folders keep their files, also in Frangipani"
+                "an earlier user may have had the name %s, so this one has the id %s, and none of that user's jobs; ACLs must name it as sasl:%<s"
                     .formatted(user.name(), user.id()))
         .toList();
   }
