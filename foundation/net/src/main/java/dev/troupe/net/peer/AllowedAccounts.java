@@ -3,7 +3,6 @@ package dev.troupe.net.peer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.net.tls.Complaints;
-import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -75,11 +74,6 @@ public record AllowedAccounts(boolean all, Set<Long> uids) {
    */
   public Optional<String> refusalOfClient(SocketAddress local, SocketAddress remote) {
     return all ? Optional.empty() : refusalOf(Peers.client(local, remote));
-  }
-
-  /** The same for a channel of Netty. */
-  public Optional<String> refusalOfClient(Channel accepted) {
-    return all ? Optional.empty() : refusalOf(ChannelPeers.client(accepted));
   }
 
   /** Why the server of a connection that this process has opened is not trusted, if it is not. */

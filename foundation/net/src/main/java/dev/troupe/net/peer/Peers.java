@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -50,12 +49,6 @@ public final class Peers {
     return onThisMachine(local, remote, Peers::findClient);
   }
 
-  /** The same for a caller that can tell by itself whether its socket has been reset. */
-  static Peer client(SocketAddress local, SocketAddress remote, BooleanSupplier connected) {
-    return onThisMachine(
-        local, remote, (here, there) -> find(there, here).filter(it -> connected.getAsBoolean()));
-  }
-
   /** The server of a connection that this process has opened, even before it has accepted. */
   public static Peer server(SocketAddress local, SocketAddress remote) {
     return onThisMachine(local, remote, Peers::findServer);
@@ -72,12 +65,9 @@ public final class Peers {
   }
 
   private static Optional<TcpSocket> findClient(InetSocketAddress local, InetSocketAddress remote) {
-    return find(remote, local).filter(client -> isAccepted(local, remote));
-  }
-
-  /** A client may have written and reset, and left its port to one whom we have yet to accept. */
-  private static boolean isAccepted(InetSocketAddress local, InetSocketAddress remote) {
-    return find(local, remote).filter(TcpSocket::isHeld).isPresent();
+    // A client may have written and reset, and left its port to another whom we have yet to accept.
+    return find(remote, local)
+        .filter(client -> find(local, remote).filter(TcpSocket::isHeld).isPresent());
   }
 
   private static Optional<TcpSocket> findServer(InetSocketAddress local, InetSocketAddress remote) {

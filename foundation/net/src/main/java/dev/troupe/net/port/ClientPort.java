@@ -149,7 +149,9 @@ public final class ClientPort implements AutoCloseable {
     @Override
     public void channelRead(ChannelHandlerContext server, Object accepted) {
       Channel client = (Channel) accepted;
-      access.stranger(client).ifPresent(client.attr(STRANGER)::set);
+      access
+          .stranger(client.localAddress(), client.remoteAddress())
+          .ifPresent(client.attr(STRANGER)::set);
       server.fireChannelRead(client);
     }
   }

@@ -9,7 +9,6 @@ import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
-import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -104,21 +103,12 @@ public record PortAccess(
    * machine. Listing its address admits it, but a listed network does not open a port on loopback.
    */
   public Optional<String> stranger(SocketAddress local, SocketAddress remote) {
-    return isListed(local, remote) ? Optional.empty() : accounts.refusalOfClient(local, remote);
-  }
-
-  Optional<String> stranger(Channel client) {
-    return isListed(client.localAddress(), client.remoteAddress())
-        ? Optional.empty()
-        : accounts.refusalOfClient(client);
-  }
-
-  private boolean isListed(SocketAddress local, SocketAddress remote) {
-    return !networks.isEmpty()
-        && local instanceof InetSocketAddress own
-        && remote instanceof InetSocketAddress client
-        && own.getAddress().isLoopbackAddress() == client.getAddress().isLoopbackAddress()
-        && networks.contain(client.getAddress());
+    boolean listed =
+        local instanceof InetSocketAddress own
+            && remote instanceof InetSocketAddress client
+            && own.getAddress().isLoopbackAddress() == client.getAddress().isLoopbackAddress()
+            && networks.contain(client.getAddress());
+    return listed ? Optional.empty() : accounts.refusalOfClient(local, remote);
   }
 
   /** A new count for one port. */
