@@ -66,7 +66,7 @@ public final class ZkAdmin {
 
   /** The limit holds for each read, which {@code HttpClient} cannot do for a body. */
   private void get(String command, OutputStream out) throws IOException {
-    HttpURLConnection http = NodeRoutes.open(node, "/commands/" + command, limit);
+    HttpURLConnection http = ask(() -> NodeRoutes.open(node, "/commands/" + command, limit));
     authorization.ifPresent(value -> http.setRequestProperty("Authorization", value));
     try {
       InputStream body = ask(() -> body(http));
@@ -110,7 +110,7 @@ public final class ZkAdmin {
     long bytes = Files.size(backup);
     Duration allowed = limit.plusSeconds(bytes / MEGABYTE);
     HttpRequest.Builder request =
-        NodeRoutes.request(node, "/commands/restore")
+        ask(() -> NodeRoutes.request(node, "/commands/restore"))
             .header("Content-Type", "application/octet-stream")
             .POST(HttpRequest.BodyPublishers.ofFile(backup));
     authorization.ifPresent(value -> request.header("Authorization", value));

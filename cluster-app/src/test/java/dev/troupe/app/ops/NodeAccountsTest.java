@@ -1,5 +1,8 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.ops.client.ServiceClient;
+import dev.troupe.app.CommandFailure;
+import java.net.ConnectException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +39,10 @@ class NodeAccountsTest {
           .hasMessageContaining("the node's account");
       assertThatThrownBy(() -> NodeRoutes.request(node, "/members"))
           .hasMessageContaining("the node's account");
+      assertThatThrownBy(() -> new ServiceClient(node, "gfs").call("/files"))
+          .as("so that a command tries another node")
+          .isInstanceOf(CommandFailure.class)
+          .hasCauseInstanceOf(ConnectException.class);
       callRedis(node);
       assertThat(other.nextClientSends()).isFalse();
 

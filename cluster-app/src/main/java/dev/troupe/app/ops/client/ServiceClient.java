@@ -1,5 +1,6 @@
 package dev.troupe.app.ops.client;
 
+import java.net.ConnectException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -115,7 +116,13 @@ public record ServiceClient(Place node, String role, Duration silence) {
    */
   public Answer open(String path, long length, Body body, Consumer<JsonNode> progress)
       throws IOException {
-    HttpURLConnection http = NodeRoutes.open(node, path, silence);
+    HttpURLConnection http;
+    try {
+      http = NodeRoutes.open(node, path, silence);
+    } catch (ConnectException e) {
+      throw new CommandFailure(
+          ExitCode.NOBODY, node.name() + " does not answer: " + e.getMessage(), e);
+    }
     new RouteSecret(node.data(), role)
         .read()
         .ifPresent(secret -> http.setRequestProperty(RouteSecret.HEADER, secret));
