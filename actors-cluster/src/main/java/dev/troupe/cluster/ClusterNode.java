@@ -168,9 +168,9 @@ public final class ClusterNode implements Extension {
     return settings.name();
   }
 
-  /** The folder of a system below the node's own; it is for the system to make it. */
+  /** The folder of a system below the node's own, closed to other accounts. It may be missing. */
   public Path folder(String role) {
-    return settings.data().resolve(role);
+    return PrivateFolder.below(settings.data(), role);
   }
 
   /** For blocking work in a {@link #folder}, which must not outlast the ActorSystem. */
