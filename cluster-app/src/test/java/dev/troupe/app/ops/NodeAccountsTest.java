@@ -1,17 +1,17 @@
 package dev.troupe.app.ops;
 
-import dev.troupe.app.ops.client.ServiceClient;
-import dev.troupe.app.CommandFailure;
-import java.net.ConnectException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.app.CommandFailure;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreConnection;
 import dev.troupe.app.ops.client.NodeRoutes;
+import dev.troupe.app.ops.client.ServiceClient;
 import dev.troupe.testing.OtherAccount;
 import dev.troupe.testing.OtherListener;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
