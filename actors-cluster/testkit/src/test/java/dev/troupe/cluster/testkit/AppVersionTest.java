@@ -19,7 +19,6 @@ class AppVersionTest {
 
   private AppVersion released(String body) throws IOException {
     Path sources = Files.createDirectories(folder.resolve("sources"));
-    Files.writeString(sources.resolve("application.conf"), "shop.unit = euros");
     Files.writeString(
         sources.resolve("Price.java"),
         "package com.example.versions; public class Price { public static int of() { %s } }"
@@ -35,11 +34,16 @@ class AppVersionTest {
 
   @Test
   void eachNodeRunsTheClassesAndSettingsOfItsVersion() throws IOException {
-    AppVersion released = released("return 1;");
+    released("return 1;");
+    Path release = folder.resolve("classes");
+    Files.writeString(release.resolve("application.conf"), "shop.unit = euros");
+    AppVersion released = AppVersion.of(DRIVER, release);
+    AppVersion current = AppVersion.of(DRIVER);
     try (TroupeCluster cluster = TroupeCluster.ofVoters(2).version(released).start()) {
       assertThat(prices(cluster)).containsExactly("1 euros", "1 euros");
 
-      cluster.deploy("n2", AppVersion.of(DRIVER));
+      cluster.deploy("n2", current);
+      assertThat(cluster.application("n2", Supplier.class).get()).isEqualTo("100 cents");
       assertThat(prices(cluster)).containsExactly("1 euros", "100 cents");
 
       cluster.deploy(released);
