@@ -3,7 +3,6 @@ package dev.troupe.company;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
@@ -226,12 +225,12 @@ final class KilledRestores {
       assertThat(outcome.status()).as(line).isNotZero();
       assertThat(outcome.err()).as(line).contains(UNFINISHED);
     }
-    boolean hasUsers = cluster.execute("users", "list").out().contains("ann");
+
     String get = "GET /v2 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     for (int node = 1; node <= nodes; node++) {
-      try (StoreClient store = store(cluster, node, Optional.of(secret).filter(any -> hasUsers))) {
-        assertThatThrownBy(() -> store.read("GET", "key0")).hasMessageStartingWith("LOADING");
-      }
+      // The users may or may not have come, and may do so only now.
+      String read = "GET key0\r\nAUTH %s\r\nGET key0\r\nQUIT\r\n".formatted(secret);
+      assertThat(say(cluster.place(node).redis(), read)).contains("-LOADING").doesNotContain("$");
       Map<String, String> greetings =
           Map.of(
               "memcached",
