@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -24,8 +25,8 @@ public final class StatusExchange {
 
   private static final String NAME = "status-exchange";
 
-  /** How do you stand? */
-  public record Ask(ActorRef<Told> replyTo) implements KryoMessage {}
+  /** How do you stand? A node that is still starting drops it. */
+  public record Ask(ActorRef<Told> replyTo) implements KryoMessage, DeadLetterSuppression {}
 
   /**
    * The answer.
