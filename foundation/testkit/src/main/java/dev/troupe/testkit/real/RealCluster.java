@@ -56,7 +56,8 @@ public final class RealCluster implements AutoCloseable {
         builder
             .config
             .withFallback(ConfigFactory.parseResources("troupe-testkit-folders.conf"))
-            .withFallback(ConfigFactory.load().getConfig("troupe.testkit.real.node"));
+            .withFallback(ConfigFactory.load().getConfig("troupe.testkit.real.node"))
+            .withFallback(accountsOutsideLinux());
     for (int i = 0; i < builder.names.size(); i++) {
       String name = builder.names.get(i);
       Path folder = createFolder(builder.folder.resolve(name));
@@ -71,6 +72,12 @@ public final class RealCluster implements AutoCloseable {
               builder.configOfNode,
               builder.root));
     }
+  }
+
+  /** Only Linux tells the account behind a connection, so elsewhere no node would admit another. */
+  private static Config accountsOutsideLinux() {
+    boolean linux = System.getProperty("os.name").equals("Linux");
+    return ConfigFactory.parseString(linux ? "" : "troupe.allowed-accounts = [\"*\"]");
   }
 
   private static Path createFolder(Path folder) {
