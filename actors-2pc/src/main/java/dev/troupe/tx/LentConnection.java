@@ -40,6 +40,7 @@ final class LentConnection {
   private final SqlGuard sql;
   private final Connection proxy;
   private volatile boolean changed;
+  private volatile boolean disconnected;
   private volatile boolean ended;
   private volatile boolean usesSavepoints;
 
@@ -49,10 +50,10 @@ final class LentConnection {
   /** H2's name for the transaction of the first write. */
   private volatile String written;
 
-  LentConnection(XaSession session) throws SQLException {
+  LentConnection(XaSession session) {
     this.session = session;
     this.isH2 = session.isH2();
-    this.sql = new SqlGuard(session.statements(), isH2);
+    this.sql = new SqlGuard(session);
     this.proxy = (Connection) guard(session.statements());
   }
 
@@ -60,10 +61,15 @@ final class LentConnection {
     return proxy;
   }
 
-  /** Refuses all further use. False if the statements have changed a setting. */
+  /** Refuses all further use. False if the statements have changed a setting or found it dead. */
   boolean takeBack() {
     ended = true;
-    return !changed;
+    return !changed && !disconnected;
+  }
+
+  /** Whether the driver has said so. HSQLDB still calls such a connection valid. */
+  boolean isDisconnected() {
+    return disconnected;
   }
 
   /** Throws if a call was refused, or if the database has rolled back, as at a deadlock. */
@@ -149,6 +155,7 @@ final class LentConnection {
           spoiled = failure;
           written = null;
         }
+        disconnected |= XaSession.isDisconnected(e.getCause());
         throw e.getCause();
       }
     }

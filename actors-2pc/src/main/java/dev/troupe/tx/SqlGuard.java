@@ -1,6 +1,5 @@
 package dev.troupe.tx;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -44,14 +43,22 @@ final class SqlGuard {
               + "|savepoint|release|rollback|create .*temporary table .* transactional"
               + "|set (@\\w*|autocommit|lock_timeout|query_timeout|schema\\w*|time zone)");
 
-  private final Connection database;
-  private final boolean isH2;
+  /** HSQLDB commits at nearly all other statements too, also within a branch. */
+  private static final Pattern SAFE_IN_HSQLDB =
+      Pattern.compile(
+          SAFE_IN_H2.pattern() + "|" + firstWords("declare|lock table|set constraints").pattern());
+
+  /** HSQLDB needs no semicolon before a statement. */
+  private static final Pattern NEXT_IN_HSQLDB =
+      Pattern.compile(
+          "(?<![\\w.$])(?<!\\bon\\s)(?=(commit|rollback|create|drop|alter|grant|revoke|truncate\\s+table)\\b)");
+
+  private final XaSession session;
   private boolean begun;
   private boolean usesSavepoints;
 
-  SqlGuard(Connection database, boolean isH2) {
-    this.database = database;
-    this.isH2 = isH2;
+  SqlGuard(XaSession session) {
+    this.session = session;
   }
 
   private static Pattern firstWords(String choices) {
@@ -69,11 +76,14 @@ final class SqlGuard {
 
   /** The text may have several statements. */
   boolean allows(String sql) throws SQLException {
-    if (PLAIN.matcher(sql).matches()) {
+    if (!session.isHsqldb() && PLAIN.matcher(sql).matches()) {
       begun = true;
       return true;
     }
     String words = COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").toLowerCase(Locale.ROOT);
+    if (session.isHsqldb()) {
+      words = NEXT_IN_HSQLDB.matcher(words).replaceAll(";");
+    }
     boolean hasBlock = BLOCK.matcher(words).find();
     for (String text : words.split(";", -1)) {
       String statement = text.replaceAll("\\s+", " ").strip();
@@ -89,9 +99,10 @@ final class SqlGuard {
   }
 
   private boolean commitsImplicitly(String statement) throws SQLException {
-    return isH2
-        ? !SAFE_IN_H2.matcher(statement).lookingAt()
-        : DEFINES.matcher(statement).lookingAt()
-            && database.getMetaData().dataDefinitionCausesTransactionCommit();
+    if (session.isH2() || session.isHsqldb()) {
+      return !(session.isH2() ? SAFE_IN_H2 : SAFE_IN_HSQLDB).matcher(statement).lookingAt();
+    }
+    return DEFINES.matcher(statement).lookingAt()
+        && session.statements().getMetaData().dataDefinitionCausesTransactionCommit();
   }
 }

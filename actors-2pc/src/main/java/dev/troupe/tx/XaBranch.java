@@ -100,7 +100,7 @@ final class XaBranch {
 
   /** A restart of the database breaks all idle connections. The next attempt gets a new one. */
   private void failIfBroken(Exception cause) {
-    if (reused && !session.isAlive()) {
+    if (reused && (lent.isDisconnected() || !session.isAlive())) {
       pool.closeIdle();
       TxException broken =
           new TxException(
@@ -179,6 +179,9 @@ final class XaBranch {
       throw heuristic;
     } else if (state == State.ACTIVE && !commit && session != null && isInStep) {
       clean = session.rollBack(xid);
+    } else if (state == State.ACTIVE && !commit && session != null && !session.isPostgreSql()) {
+      // Closing is not enough everywhere. PostgreSQL's driver would wait for an abandoned COPY.
+      session.rollBack(xid);
     }
     boolean nothingPrepared = state == State.READ_ONLY || (state == State.ACTIVE && !commit);
     try {

@@ -29,6 +29,9 @@ final class XaSession implements AutoCloseable {
   /** The class of SQL states for a deadlock, and for a failure to serialize. */
   private static final String ROLLED_BACK = "40";
 
+  /** The class of SQL states for a connection that is closed or has failed. */
+  private static final String DISCONNECTED = "08";
+
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
   private static final String INVALID_PARAMETER = "22023";
   private static final String POSTGRESQL_XA = "org.postgresql.xa.PGXAConnection";
@@ -39,6 +42,7 @@ final class XaSession implements AutoCloseable {
   private final XAConnection connection;
   private final Connection statements;
   private final XAResource xa;
+  private final String product;
   private final boolean usesSql;
 
   /** Whether it has seen the database list a branch that it had prepared. */
@@ -48,6 +52,7 @@ final class XaSession implements AutoCloseable {
     this.connection = connection;
     this.statements = connection.getConnection();
     this.xa = connection.getXAResource();
+    this.product = statements.getMetaData().getDatabaseProductName();
     this.usesSql = POSTGRESQL_XA.equals(xa.getClass().getName()) && givesReceipts();
   }
 
@@ -120,11 +125,14 @@ final class XaSession implements AutoCloseable {
         statements.rollback();
         statements.setAutoCommit(true);
       } else {
-        xa.end(active, XAResource.TMSUCCESS);
-        xa.rollback(active);
+        try {
+          xa.end(active, XAResource.TMSUCCESS);
+        } finally {
+          xa.rollback(active); // a deadlock's victim fails at its end, and is kept until this call
+        }
       }
       return true;
-    } catch (SQLException | XAException e) {
+    } catch (SQLException | XAException | RuntimeException e) {
       return false;
     }
   }
@@ -142,8 +150,16 @@ final class XaSession implements AutoCloseable {
     return prepared(like.site()).stream().filter(xid -> xid.id().equals(like.id())).findAny();
   }
 
-  boolean isH2() throws SQLException {
-    return "H2".equals(statements.getMetaData().getDatabaseProductName());
+  boolean isH2() {
+    return "H2".equals(product);
+  }
+
+  boolean isHsqldb() {
+    return "HSQL Database Engine".equals(product);
+  }
+
+  boolean isPostgreSql() {
+    return "PostgreSQL".equals(product);
   }
 
   /** Null while H2's open transaction has changed nothing. */
@@ -176,6 +192,10 @@ final class XaSession implements AutoCloseable {
     return TxException.sqlStates(failure).anyMatch(state -> state.startsWith(ROLLED_BACK));
   }
 
+  static boolean isDisconnected(Throwable failure) {
+    return TxException.sqlStates(failure).anyMatch(state -> state.startsWith(DISCONNECTED));
+  }
+
   static boolean isDenied(XAException failure) {
     return TxException.sqlStates(failure)
         .anyMatch(Set.of(H2_ADMIN_REQUIRED, INSUFFICIENT_PRIVILEGE)::contains);
@@ -197,9 +217,8 @@ final class XaSession implements AutoCloseable {
   }
 
   private boolean givesReceipts() throws SQLException {
-    var product = statements.getMetaData();
-    return "PostgreSQL".equals(product.getDatabaseProductName())
-        && product.getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS;
+    return isPostgreSql()
+        && statements.getMetaData().getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS;
   }
 
   private static long receiptIn(ResultSet row) throws SQLException {
@@ -233,7 +252,10 @@ final class XaSession implements AutoCloseable {
     }
   }
 
-  /** Rolls back what is not prepared, and in H2 also what this session has prepared. */
+  /**
+   * Most databases roll back what is not prepared, and H2 also what this session has prepared.
+   * Derby keeps an open branch with its locks.
+   */
   @Override
   public void close() {
     close(connection);

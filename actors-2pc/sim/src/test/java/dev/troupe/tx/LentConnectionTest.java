@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.XADataSource;
@@ -35,7 +36,8 @@ class LentConnectionTest {
                 case "getTransactionIsolation" -> Connection.TRANSACTION_READ_COMMITTED;
                 case "getString" -> transaction;
                 case "unwrap" -> self;
-                case "execute", "next" -> true;
+                case "execute", "next", "isValid" -> true;
+                case "executeBatch" -> throw new SQLException("closed", "08503");
                 case "executeUpdate" -> throw new SQLException("deadlock", "40001");
                 default -> result.isInterface() ? driver(result) : null;
               };
@@ -128,6 +130,60 @@ class LentConnectionTest {
     LentConnection lent = lend();
     var caught = catchThrowable(() -> lent.connection().createStatement().executeUpdate("call f"));
     assertThatThrownBy(lent::requireUnspoiled).isSameAs(caught);
+  }
+
+  private static XaBranch branch(XaPool pool) {
+    BranchXid xid = new BranchXid(1, new TxId(1, 1, 1), "db");
+    return new XaBranch(pool, xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+  }
+
+  private XaPool pool() {
+    XaPool pool = new XaPool(driver(XADataSource.class), "db");
+    pool.start(new XaPool.Settings(1, Duration.ZERO, true));
+    return pool;
+  }
+
+  /** jOOQ and JDBI throw such exceptions, and Derby keeps the locks of a closed connection. */
+  @Test
+  void aBranchIsRolledBackAfterAnUncheckedException() throws Exception {
+    XaBranch branch = branch(pool());
+    assertThatThrownBy(() -> branch.run(true, it -> List.of().get(0)))
+        .isInstanceOf(IndexOutOfBoundsException.class);
+    branch.end(false);
+    assertThat(reached).endsWith("end", "rollback", "close");
+  }
+
+  @Test
+  void aDeadConnectionLeavesThePoolEvenIfItsDriverCallsItValid() throws Exception {
+    XaPool pool = pool();
+    pool.giveBack(pool.open());
+    XaBranch branch = branch(pool);
+    assertThatThrownBy(() -> branch.run(true, it -> it.createStatement().executeBatch()))
+        .isInstanceOfSatisfying(
+            TxException.class,
+            e -> assertThat(e.reason()).isEqualTo(TxException.Reason.UNAVAILABLE));
+    branch.end(false);
+    assertThat(pool.takeIdle()).isEmpty();
+  }
+
+  @Test
+  void hsqldbTakesOnlyWhatIsKnownToBeSafeWithOrWithoutSemicolons() throws SQLException {
+    product = "HSQL Database Engine";
+    for (String sql :
+        List.of(
+            "checkpoint",
+            "set database sql names false",
+            "insert into t values (1) commit",
+            "delete from t\nrollback",
+            "select * from t create table u (n int)")) {
+      assertRefused(it -> it.createStatement().execute(sql), "execute");
+    }
+    for (String sql :
+        List.of(
+            "select created, truncate(n, 2), t.commit, 'drop' from t",
+            "declare local temporary table u (n int) on commit delete rows")) {
+      assertThat(lend().connection().createStatement().execute(sql)).isTrue();
+    }
   }
 
   @Test
