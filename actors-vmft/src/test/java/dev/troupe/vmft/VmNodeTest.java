@@ -215,8 +215,9 @@ class VmNodeTest {
     GuestStatus serving = await("n1", GuestStatus::isServing);
     assertThat(serving.detail()).contains("descriptor 3", "ListenAndServe");
     assertThat(serving.needsAttention()).isFalse();
-    visitor().close();
-    await("n1", GuestStatus::needsAttention);
+    try (var unused = visitor()) {
+      await("n1", GuestStatus::needsAttention);
+    }
   }
 
   private static boolean isOpenOnTwo(GuestStatus guest) {
