@@ -215,7 +215,8 @@ class VmNodeTest {
     GuestStatus serving = await("n1", GuestStatus::isServing);
     assertThat(serving.detail()).contains("descriptor 3", "ListenAndServe");
     assertThat(serving.needsAttention()).isFalse();
-    try (var unused = visitor()) {
+    var waiting = visitor();
+    try (waiting) {
       await("n1", GuestStatus::needsAttention);
     }
   }

@@ -29,18 +29,24 @@ record Layout(List<String> names, String text, boolean flat) {
   static Layout of(int id, Class<?> type) {
     if (type.isEnum()) {
       Stream<String> names = Stream.of(type.getEnumConstants()).map(it -> ((Enum<?>) it).name());
-      return new Layout(id, names.map(Layout::hash).toList(), true);
+      return new Layout(id, names.map(name -> hash(type, name)).toList(), true);
     }
     RecordComponent[] components = type.getRecordComponents();
     return new Layout(
         id,
-        Stream.of(components).map(RecordComponent::getName).map(Layout::hash).toList(),
+        Stream.of(components).map(RecordComponent::getName).map(name -> hash(type, name)).toList(),
         Stream.of(components)
             .map(RecordComponent::getType)
             .allMatch(it -> it.isPrimitive() || it == String.class || it == byte[].class));
   }
 
-  private static String hash(String name) {
+  private static String hash(Class<?> type, String field) {
+    String name =
+        Stream.of(type.getDeclaredFields())
+            .filter(it -> it.getName().equals(field) && it.isAnnotationPresent(StoredAs.class))
+            .map(it -> it.getAnnotation(StoredAs.class).value())
+            .findFirst()
+            .orElse(field);
     int bits = (name.hashCode() * 0x9E3779B9) >>> 20;
     return "" + DIGITS.charAt(bits >> 6) + DIGITS.charAt(bits & 63);
   }
@@ -55,7 +61,7 @@ record Layout(List<String> names, String text, boolean flat) {
             .toList();
     int[] places = IntStream.range(0, theirs.size()).map(at -> placeOf(at, theirs)).toArray();
     int known = places.length;
-    while (known > 0 && places[known - 1] == UNKNOWN) {
+    while (known > names.size() && places[known - 1] == UNKNOWN) {
       known--;
     }
     return Arrays.copyOf(places, known);
@@ -69,10 +75,6 @@ record Layout(List<String> names, String text, boolean flat) {
     int moved = names.indexOf(name);
     boolean unique =
         moved == names.lastIndexOf(name) && theirs.indexOf(name) == theirs.lastIndexOf(name);
-    if (moved != UNKNOWN) {
-      return unique ? moved : UNKNOWN;
-    }
-    boolean renamed = at < names.size() && !theirs.contains(names.get(at));
-    return renamed ? at : UNKNOWN;
+    return unique ? moved : UNKNOWN;
   }
 }

@@ -153,7 +153,7 @@ public final class RecordSerializer<T> extends Serializer<T> {
         int place = places == null ? i : places[i];
         if (place == Layout.UNKNOWN) {
           throw new KryoFormatException(
-              "%s lacks the component %s of the version that has written it; add or drop components only at the end"
+              "%s lacks the component %s of the version that has written it; add components only at the end, and mark a renamed one with @StoredAs"
                   .formatted(type.getName(), i + 1));
         }
         MethodHandle one = shape.readOne[place];

@@ -14,7 +14,10 @@ class LayoutTest {
 
   record Reordered(long cents, String to, String from) {}
 
-  record Renamed(String payer, String to, long cents) {}
+  record Renamed(@StoredAs("from") String payer, String to, long cents) {}
+
+  @Growing
+  record Replaced(String from, String to, long euros) {}
 
   record Inserted(String from, String via, String to, long cents) {}
 
@@ -31,6 +34,12 @@ class LayoutTest {
     SELL,
     HOLD,
     BUY
+  }
+
+  enum Trade {
+    @StoredAs("BUY")
+    BID,
+    SHORT
   }
 
   private static final Transfer TRANSFER = new Transfer("ann", "bob", 5);
@@ -88,6 +97,16 @@ class LayoutTest {
     KryoCodec.Written written = codec(Appended.class).writeGrowing(more);
     assertThat(codec(Transfer.class).fromBytes(written.bytes(), written.manifest()))
         .isEqualTo(TRANSFER);
+  }
+
+  @Test
+  void aReplacedNameTakesOverNoValue() {
+    assertThatThrownBy(() -> readAs(Replaced.class, TRANSFER)).hasMessageContaining("@StoredAs");
+    assertThatThrownBy(() -> readAs(Transfer.class, new Replaced("ann", "bob", 5)))
+        .hasMessageContaining("lacks the component 3");
+    assertThatThrownBy(() -> readAs(Trade.class, Side.SELL)).hasMessageContaining("lacks");
+    assertThat(readAs(Trade.class, Side.BUY)).isEqualTo(Trade.BID);
+    assertThat(readAs(Transfer.class, new Renamed("ann", "bob", 5))).isEqualTo(TRANSFER);
   }
 
   @Test
