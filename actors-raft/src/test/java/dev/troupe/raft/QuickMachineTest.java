@@ -139,6 +139,7 @@ class QuickMachineTest {
                   client.request-timeout = 30 s
                   max-append-bytes = 32 KiB
                   max-inflight-bytes = 64 KiB
+                  membership.founding-wait = 3 s # n3 starts late, to need a snapshot
                   snapshot { log-bytes = 64 KiB, keep-bytes = 0 }
                 }
                 """)
