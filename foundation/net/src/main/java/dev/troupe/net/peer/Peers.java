@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class Peers {
   private static final long ADDRESSES_NANOS = 1_000_000_000;
   private static final Peer GONE = new Peer.Unknown("it had closed the connection already");
   private static final AtomicLong SCANS = new AtomicLong();
+  private static final AtomicBoolean LOADS_NETLINK = new AtomicBoolean();
   private static volatile Optional<SockDiag> netlink = Optional.empty();
   private static List<InetAddress> ownAddresses = List.of();
   private static long listedNanos;
@@ -52,6 +54,15 @@ public final class Peers {
   /** The server of a connection that this process has opened, even before it has accepted. */
   public static Peer server(SocketAddress local, SocketAddress remote) {
     return onThisMachine(local, remote, Peers::findServer);
+  }
+
+  /** A server calls it before its first client, who may be gone by the end of a scan of /proc. */
+  public static void loadNetlink() {
+    if (OWN_UID >= 0 && !LOADS_NETLINK.getAndSet(true)) {
+      Thread loader = new Thread(() -> netlink = SockDiag.open(), "troupe-sock-diag");
+      loader.setDaemon(true);
+      loader.start();
+    }
   }
 
   static boolean isGone(Peer peer) {
@@ -129,9 +140,7 @@ public final class Peers {
 
   private static Optional<TcpSocket> scan(InetSocketAddress own, InetSocketAddress other) {
     if (SCANS.incrementAndGet() == SCANS_BEFORE_NETLINK) {
-      Thread loader = new Thread(() -> netlink = SockDiag.open(), "troupe-sock-diag");
-      loader.setDaemon(true);
-      loader.start();
+      loadNetlink();
     }
     // A list is read in pieces, and may skip a line if it changes between two of them.
     return ProcNetTcp.find(own, other).or(() -> ProcNetTcp.find(own, other));

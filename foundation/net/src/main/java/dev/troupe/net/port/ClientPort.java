@@ -3,6 +3,7 @@ package dev.troupe.net.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.peer.AllowedAccounts;
+import dev.troupe.net.peer.Peers;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import dev.troupe.net.users.Users;
@@ -62,7 +63,12 @@ public final class ClientPort implements AutoCloseable {
   private volatile int port;
 
   public ClientPort(String name, PortAccess access, Users users) {
-    this(name, access, users, Loops.nio("troupe-" + name, THREADS));
+    this(
+        name,
+        access,
+        users,
+        Loops.nio("troupe-" + name, THREADS)
+            .acceptingOn(Loops.nio("troupe-accept-" + name, 1).group()));
   }
 
   public ClientPort(String name, PortAccess access, Users users, Loops loops) {
@@ -71,6 +77,9 @@ public final class ClientPort implements AutoCloseable {
     this.access = access;
     this.limit = access.newLimit();
     this.loops = loops;
+    if (!access.accounts().all()) {
+      Peers.loadNetlink();
+    }
   }
 
   /**
@@ -199,7 +208,8 @@ public final class ClientPort implements AutoCloseable {
   /** Ends all connections. */
   @Override
   public void close() {
-    if (!loops.acceptor().isShuttingDown()) { // else it closes its sockets itself
+    // A loop that ends closes its sockets itself.
+    if (!loops.acceptor().isShuttingDown() && !loops.group().isShuttingDown()) {
       var unused = channels.close().awaitUninterruptibly(CLOSE_MILLIS);
     }
     var unused = loops.end().awaitUninterruptibly(CLOSE_MILLIS);

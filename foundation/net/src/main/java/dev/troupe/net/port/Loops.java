@@ -18,18 +18,43 @@ import java.util.function.Consumer;
  * The threads that accept a port's sockets, and those that read and write them.
  *
  * @param own whether the latter end with the port
+ * @param ownAcceptor whether the former do
  */
 public record Loops(
     EventLoopGroup acceptor,
     EventLoopGroup group,
     Class<? extends ServerChannel> channel,
-    boolean own) {
+    boolean own,
+    boolean ownAcceptor) {
+
+  public Loops(
+      EventLoopGroup acceptor,
+      EventLoopGroup group,
+      Class<? extends ServerChannel> channel,
+      boolean own) {
+    this(acceptor, group, channel, own, false);
+  }
 
   /** Daemon threads that end with their port. */
   @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 selects, has only this group.
   public static Loops nio(String name, int threads) {
     EventLoopGroup group = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
     return new Loops(group, group, NioServerSocketChannel.class, true);
+  }
+
+  /**
+   * Accepts on a thread that serves no client, and ends with the port. Linux forgets the account of
+   * a client 40 ms after it has closed its socket, so its check must not wait behind other work.
+   */
+  public Loops acceptingOn(EventLoopGroup thread) {
+    var unused =
+        group
+            .terminationFuture()
+            .addListener(
+                ended -> {
+                  var unusedToo = end(thread);
+                });
+    return new Loops(thread, group, channel, own, true);
   }
 
   /** Prepares a server, which hands each connection to {@code serve} before it reads from it. */
@@ -52,8 +77,12 @@ public record Loops(
 
   /** Ends the port's own threads. */
   public Future<?> end() {
-    return own
-        ? group.shutdownGracefully(0, 1, TimeUnit.SECONDS)
-        : ImmediateEventExecutor.INSTANCE.newSucceededFuture(null);
+    Future<?> accepting =
+        ownAcceptor ? end(acceptor) : ImmediateEventExecutor.INSTANCE.newSucceededFuture(null);
+    return own ? end(group) : accepting;
+  }
+
+  private static Future<?> end(EventLoopGroup threads) {
+    return threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

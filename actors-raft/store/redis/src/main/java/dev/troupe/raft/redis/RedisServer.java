@@ -28,6 +28,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
@@ -185,7 +186,9 @@ public final class RedisServer {
           PortAccess.of(config, "troupe.redis")
               .with(settings.host(), IpNetworks.NONE, settings.maxConnections());
       var secured = access.openTls("Redis").map(between::andThen).orElse(between);
-      Loops loops = threads.get();
+      Loops serving = threads.get();
+      boolean epoll = serving.channel() == EpollServerSocketChannel.class;
+      Loops loops = serving.acceptingOn(EventLoops.create("troupe-accept-redis", 1, epoll).group());
       front.users = users;
       front.sockets = new ClientPort("Redis", access, users, loops);
       return new Listening(front, loops, secured).open();
