@@ -250,7 +250,10 @@ final class KilledRestores {
             .as("%s at n%d", port.getKey(), node)
             .contains(UNFINISHED);
       }
-      assertThat(say(cluster.place(node).port("zookeeper"), "")).isEmpty();
+      int zookeeper = cluster.place(node).port("zookeeper");
+      assertThat(say(zookeeper, "\0\0\0\55" + "\0".repeat(45))).as("a handshake").isEmpty();
+      assertThat(say(zookeeper, "ruok")).isEqualTo("imok");
+      assertThat(say(zookeeper, "isro")).isEqualTo("null");
     }
   }
 

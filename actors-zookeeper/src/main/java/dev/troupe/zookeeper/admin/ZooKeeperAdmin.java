@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.joining;
 
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.SessionInfo;
@@ -117,7 +118,7 @@ public final class ZooKeeperAdmin implements FourLetterWords {
         .thenApply(survey -> survey.map(it -> Texts.of(command, it)).orElse(notServing));
   }
 
-  /** Empty if the command needs a leader, and the member knows none. */
+  /** Empty if the command needs a member that serves, and this one does not. */
   private CompletionStage<Optional<Survey>> survey(AdminCommand command) {
     if (command == AdminCommand.STAT_RESET || command == AdminCommand.CONNECTION_STAT_RESET) {
       member.resetTraffic(command == AdminCommand.CONNECTION_STAT_RESET);
@@ -127,9 +128,13 @@ public final class ZooKeeperAdmin implements FourLetterWords {
         .thenApply(ZooKeeperAdmin::own)
         .thenCompose(
             raft ->
-                command.needsLeader() && !Survey.serves(raft)
+                command.needsLeader() && (isRestoring() || !Survey.serves(raft))
                     ? completedFuture(Optional.empty())
                     : survey(command, raft).thenApply(Optional::of));
+  }
+
+  private boolean isRestoring() {
+    return Users.get(system).gate().isClosed(ZooKeeperMember.GROUP);
   }
 
   private static RaftStatus own(List<RaftStatus> groups) {

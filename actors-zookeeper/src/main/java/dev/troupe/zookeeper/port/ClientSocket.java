@@ -1,6 +1,7 @@
 package dev.troupe.zookeeper.port;
 
 import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Handshake;
@@ -8,6 +9,7 @@ import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.Packet;
 import dev.troupe.zookeeper.Peer;
 import dev.troupe.zookeeper.Reply;
+import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.ZooKeeperServer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -143,6 +145,10 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       Optional<Handshake> handshake = RequestReader.handshake(frame);
       if (handshake.isEmpty()) {
         end("its handshake is malformed");
+        return;
+      }
+      if (shared.restore().isClosed(ZooKeeperMember.GROUP)) {
+        end(RestoreGate.WHY);
         return;
       }
       Optional<String> refusal = shared.refusal(socket, login);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperServer;
@@ -25,6 +26,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 record PortState(
     ActorRef<ZooKeeperServer.Command> server,
     ZooKeeperSettings settings,
+    RestoreGate restore,
     WordGate words,
     Budget requests,
     Budget replies,

@@ -78,11 +78,13 @@ public final class ZooKeeperPort implements AutoCloseable {
               + host
               + " needs troupe.zookeeper.auth.required = on or troupe.zookeeper.allowed-networks");
     }
+    Users users = Users.get(member.system());
     long room = settings.maxBufferBytes();
     PortState shared =
         new PortState(
             member.server(),
             settings,
+            users.gate(),
             new WordGate(
                 words,
                 access.accounts(),
@@ -92,12 +94,11 @@ public final class ZooKeeperPort implements AutoCloseable {
             new Budget(room),
             new EventBacklog.Room(settings.maxWatchBytes()));
     var secured = access.openTls("ZooKeeper").map(between::andThen).orElse(between);
-    Users users = Users.get(member.system());
     ClientPort sockets = new ClientPort("ZooKeeper", access, users, loops(member.loop()));
     sockets.bind(
         port,
         (client, admitted) -> {
-          if (admitted && !users.gate().isClosed(ZooKeeperMember.GROUP)) {
+          if (admitted) {
             secured.accept(client.pipeline());
             var login = new ClientLogin(users, ZooKeeperMember.GROUP, Optional.empty(), client);
             client.pipeline().addLast(new ClientSocket(shared, login));

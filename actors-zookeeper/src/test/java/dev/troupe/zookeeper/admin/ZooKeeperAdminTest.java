@@ -3,15 +3,21 @@ package dev.troupe.zookeeper.admin;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.restore.RestoreGate;
+import dev.troupe.net.users.Users;
 import dev.troupe.testing.Await;
 import dev.troupe.zookeeper.TestEnsemble;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.zookeeper.CreateMode;
@@ -191,6 +197,23 @@ class ZooKeeperAdminTest {
     Await.until(() -> "127.0.0.1".equals(run(AdminCommand.LEADER).get("leader_ip")));
     for (AdminCommand command : AdminCommand.values()) {
       Await.until(() -> run(command).get("error") == null);
+    }
+  }
+
+  @Test
+  @Order(3)
+  void duringARestoreItLivesButDoesNotServe() throws Exception {
+    RestoreGate gate = Users.get(ensemble.system(1)).gate();
+    served(1, "srvr");
+    gate.close(Set.of(ZooKeeperMember.GROUP), "");
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports.get(1).port())) {
+      assertThat(ask(1, "ruok")).isEqualTo("imok\n");
+      assertThat(ask(1, "isro")).isEqualTo("null\n");
+      assertThat(ask(1, "mntr")).isEqualTo(NOT_SERVING);
+      socket.getOutputStream().write(ByteBuffer.allocate(4 + 29).putInt(29).array());
+      assertThat(socket.getInputStream().read()).as("a handshake's answer").isEqualTo(-1);
+    } finally {
+      gate.close(Set.of(), "");
     }
   }
 

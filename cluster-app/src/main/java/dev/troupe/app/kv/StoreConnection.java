@@ -1,5 +1,6 @@
 package dev.troupe.app.kv;
 
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.tls.ClientTls;
 import java.io.IOException;
 import java.net.Socket;
@@ -13,6 +14,7 @@ import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.IOUtils;
 
@@ -67,13 +69,24 @@ public final class StoreConnection implements AutoCloseable {
             ? new Connection(() -> socket(tls.get(), node, connectLimit, replyLimit), config)
             : new Connection(() -> plainSocket(node, config), config);
     try {
-      connection.sendCommand(PING);
-      connection.getOne();
+      ping(connection);
       connection.setSoTimeout((int) replyLimit.toMillis());
       return new StoreConnection(connection);
     } catch (JedisException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /** A store that a restore has closed is there too, and that restore must get in. */
+  private static void ping(Connection connection) {
+    try {
+      connection.sendCommand(PING);
+      connection.getOne();
+    } catch (JedisDataException e) {
+      if (!e.getMessage().endsWith(RestoreGate.WHY)) {
+        throw e;
+      }
     }
   }
 

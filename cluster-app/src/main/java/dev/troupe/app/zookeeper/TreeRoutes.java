@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.HttpLogins;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
 import dev.troupe.zookeeper.Stat;
 import dev.troupe.zookeeper.ZnodeView;
 import dev.troupe.zookeeper.ZooKeeperMember;
@@ -38,7 +40,7 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  *
  * <p>The status is 400 for a bad path or offset, 401 for a bad password, 404 for a missing znode or
  * role, and 414 for an address over 2,048 characters. 403 means that the ACL hides the znode, or
- * that another site's page sent the request.
+ * that another site's page sent the request, and 503 that a restore has not ended.
  */
 public final class TreeRoutes implements NodeService.Route {
   static final String PAGE = "/tree";
@@ -106,6 +108,9 @@ public final class TreeRoutes implements NodeService.Route {
     if (refusal.isPresent() && HttpLogins.user(request).isEmpty()) {
       HttpLogins.refused(system, request);
       return error(StatusCodes.UNAUTHORIZED, null, refusal.get()).addHeader(SuperUsers.CHALLENGE);
+    }
+    if (Users.get(system).gate().isClosed(ZooKeeperService.NAME)) {
+      return error(StatusCodes.SERVICE_UNAVAILABLE, null, RestoreGate.WHY);
     }
     String route = page ? PAGE : JSON;
     if (!List.of(route, route + "/").contains(request.getUri().path())) {

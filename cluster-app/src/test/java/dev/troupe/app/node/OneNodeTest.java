@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import static dev.troupe.app.kv.StoreConnection.bytes;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -190,6 +191,8 @@ class OneNodeTest {
     assertThat(troupe(1, "restore", tooLong)).contains("max-value-bytes", resume);
     assertThatThrownBy(() -> store.read("GET", "lock")).hasMessageStartingWith("LOADING");
     assertThatThrownBy(() -> store.write("SET", "a", "b")).hasMessageStartingWith("LOADING");
+    assertThatThrownBy(() -> store.read("PING")).hasMessageStartingWith("LOADING");
+    assertThat(new String((byte[]) store.read("INFO"), UTF_8)).contains("\nloading:1\r");
     assertThat(run(3, "status", config)).contains(resume);
     assertThat(ask("GET", "/health").statusCode()).isEqualTo(503);
     assertThat(troupe(1, "backup", folder.resolve("part"))).contains("has not ended");

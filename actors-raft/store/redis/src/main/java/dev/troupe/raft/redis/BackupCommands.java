@@ -24,12 +24,18 @@ final class BackupCommands {
   /** Keeps all but the restore itself from the keys while those are only a part of a backup. */
   static void admit(RedisConnection connection, CommandSpec spec) throws CommandException {
     if (!connection.front().users.gate().admits("store", connection.client().name)
-        && (spec.body() instanceof OnKeys || ON_DATA.contains(spec.name()))) {
+        && (spec.body() instanceof OnKeys
+            || ON_DATA.contains(spec.name())
+            || isProbe(connection, spec))) {
       throw new CommandException(
           connection.client().name.startsWith(RestoreGate.PASS)
               ? "ERR another command has taken this restore over"
               : "LOADING " + RestoreGate.WHY);
     }
+  }
+
+  private static boolean isProbe(RedisConnection connection, CommandSpec spec) {
+    return spec.name().equals("ping") && !connection.client().atSentinelPort;
   }
 
   /** {@code TROUPE.RESTORE <mark>}: see {@link RestoreGate#offer}. */

@@ -90,7 +90,7 @@ final class InfoSections {
   }
 
   private void persistence() {
-    line("loading", front.gate.isLoading() ? 1 : 0);
+    line("loading", front.gate.isLoading() || front.users.gate().isClosed("store") ? 1 : 0);
     zeros("async_loading", "rdb_changes_since_last_save", "rdb_bgsave_in_progress");
     line("aof_enabled", 1);
     zeros("aof_rewrite_in_progress", "aof_rewrite_scheduled");
