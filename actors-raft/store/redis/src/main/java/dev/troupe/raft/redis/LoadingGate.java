@@ -34,9 +34,11 @@ final class LoadingGate {
   private final GroupClient store;
   private final Supplier<Optional<String>> progress;
   private final LongSupplier clock;
+  private final long electedBy;
   private volatile boolean answered;
   private volatile boolean asking;
-  private volatile long electedBy;
+  private volatile boolean failedOnce;
+  private volatile boolean removed;
   private Long firstAsked;
 
   /**
@@ -73,13 +75,14 @@ final class LoadingGate {
     long now = clock.getAsLong();
     if (!asking) {
       asking = true;
+      removed = false;
       firstAsked = firstAsked == null ? Long.valueOf(now) : firstAsked;
       store.submit(new Probe());
     }
-    if (answered) {
+    if (answered || removed) {
       return State.OPEN;
     } else if (progress.get().isEmpty()) {
-      return now - electedBy < 0 ? State.UNDECIDED : State.OPEN;
+      return !failedOnce && now - electedBy < 0 ? State.UNDECIDED : State.OPEN;
     }
     return now - firstAsked < PATIENCE_NANOS ? State.UNDECIDED : State.LOADING;
   }
@@ -97,7 +100,8 @@ final class LoadingGate {
 
     @Override
     protected void onFailure(CallFailure why) {
-      electedBy = clock.getAsLong();
+      failedOnce = true;
+      removed = why == CallFailure.REMOVED;
       asking = false;
     }
   }

@@ -2,6 +2,11 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.Call;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.FakeOutcomes;
+import dev.troupe.raft.GroupClient;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,6 +64,30 @@ class LoadingTest {
     assertThat(client.reply()).isEqualTo(":1");
     pass(100);
     assertThat(client.ask("INCR n")).isEqualTo(":2");
+  }
+
+  @Test
+  void aRemovedNodeIsNotLoadingAndARefusedProbeHoldsNoCommand() {
+    assertThat(refusing(CallFailure.REMOVED).state()).isEqualTo(LoadingGate.State.OPEN);
+    assertThat(refusing(CallFailure.BUSY).state()).isEqualTo(LoadingGate.State.UNDECIDED);
+    progress = Optional.empty();
+    assertThat(refusing(CallFailure.BUSY).state()).isEqualTo(LoadingGate.State.OPEN);
+  }
+
+  private LoadingGate refusing(CallFailure why) {
+    GroupClient store =
+        new GroupClient() {
+          @Override
+          public String group() {
+            return "kv";
+          }
+
+          @Override
+          public void submit(List<? extends Call> calls) {
+            calls.forEach(call -> FakeOutcomes.fail(call, why));
+          }
+        };
+    return new LoadingGate(store, () -> progress, nanos::incrementAndGet);
   }
 
   @Test
