@@ -306,7 +306,9 @@ class ShardsTest {
     troupe.run("backup", folder.resolve("backup"), "--timeout=60").ok();
     plain.flushAll();
     troupe.run("restore", folder.resolve("backup"), "--timeout=60").ok();
-    assertThat(plain.mget(keys.toArray(String[]::new))).isEqualTo(keys);
+    try (Jedis anew = connect(0)) { // a restore disconnects the clients
+      assertThat(anew.mget(keys.toArray(String[]::new))).isEqualTo(keys);
+    }
   }
 
   @Test

@@ -29,13 +29,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("cluster")
 class OneClusterTest {
 
+  private static final String STORE = "troupe.node.roles = [store]\n";
+
   @TempDir Path folder;
   private final Set<String> alone = ConcurrentHashMap.newKeySet();
   private NodesInThisJvm nodes;
 
   @BeforeEach
   void prepare() {
-    NodesInThisJvm.configure(folder, "troupe.node.roles = [store]");
+    NodesInThisJvm.configure(folder, STORE);
     nodes = NodesInThisJvm.prepare(folder, 3, this::services);
   }
 
@@ -63,6 +65,7 @@ class OneClusterTest {
   @Test
   @Tag("slow")
   void whoIsAwayKeepsNobodyOutAndWhoBreaksWithAllStartsAgain() throws Exception {
+    NodesInThisJvm.configure(folder, STORE + "troupe.raft.membership.founding-wait = 3 s");
     start(2, 1); // the first by name is not needed
     awaitOne(1, 2);
     start(0);

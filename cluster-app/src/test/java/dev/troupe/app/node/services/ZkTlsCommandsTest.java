@@ -102,7 +102,7 @@ class ZkTlsCommandsTest {
     assertThat(
             zk(
                 0,
-                "import "
+                "import --all-persistent "
                     + server
                     + "/own --to /copy --source-cacert ^/ca.pem --source-cert ~/me --data ~"))
         .contains("imported 1 znodes");
@@ -113,7 +113,7 @@ class ZkTlsCommandsTest {
     assertThat(zk(1, "ls --cacert ^/other-ca.pem --server " + server))
         .contains(server, "not trusted", "--cacert")
         .hasLineCount(1);
-    assertThat(zk(1, "import " + server + "/a --source-tls --data ~"))
+    assertThat(zk(1, "import --all-persistent " + server + "/a --source-tls --data ~"))
         .contains("not trusted", "--source-cacert");
   }
 
