@@ -28,7 +28,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.PoisonPill;
 import org.junit.jupiter.api.AfterAll;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** One node in this JVM, with a password, and with each limit of time as long as can be written. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -148,11 +148,10 @@ class OneNodeTest {
   @Order(0)
   void collectionsComeBackWholeAndIntoTheirDatabase() {
     Path file = folder.resolve("collections");
-    List<String> keys = List.of("list", "hash", "set", "zset", "stream", "emptied");
     try (StoreClient store =
             new StoreClient(
                 List.of(Endpoint.of(place())), Optional.of("sesame"), Duration.ofMinutes(1));
-        Jedis reader = new Jedis("127.0.0.1", place().redis(), 60_000)) {
+        Jedis idle = loggedIn()) {
       store.write("FLUSHALL");
       store.writeAll(
           inDatabase3(
@@ -165,21 +164,31 @@ class OneNodeTest {
               "XADD stream 2 f w",
               "XDEL stream 2",
               "XADD emptied MAXLEN 0 7 f v"));
-      reader.auth("sesame");
-      reader.select(3);
-      Supplier<List<String>> state =
-          () ->
-              keys.stream()
-                  .map(key -> HexFormat.of().formatHex(reader.dump(key)) + reader.pexpireTime(key))
-                  .toList();
-      List<String> before = state.get();
+      List<String> before = collections();
       assertThat(troupe(0, "backup", file)).contains("6 keys");
       assertThat(troupe(1, "restore", file)).contains("not empty");
 
       store.write("FLUSHALL");
       assertThat(troupe(0, "restore", file)).contains("the store has 6 now");
-      assertThat(state.get()).isEqualTo(before);
+      assertThat(collections()).isEqualTo(before);
       store.write("FLUSHALL");
+      assertThatThrownBy(idle::ping, "a restore disconnects the clients")
+          .isInstanceOf(JedisConnectionException.class);
+    }
+  }
+
+  private static Jedis loggedIn() {
+    Jedis client = new Jedis("127.0.0.1", place().redis(), 60_000);
+    client.auth("sesame");
+    return client;
+  }
+
+  private static List<String> collections() {
+    try (Jedis reader = loggedIn()) {
+      reader.select(3);
+      return Stream.of("list", "hash", "set", "zset", "stream", "emptied")
+          .map(key -> HexFormat.of().formatHex(reader.dump(key)) + reader.pexpireTime(key))
+          .toList();
     }
   }
 
