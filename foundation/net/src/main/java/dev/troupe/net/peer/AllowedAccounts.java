@@ -131,7 +131,7 @@ public record AllowedAccounts(boolean all, Set<Long> uids) {
     }
     if (peer instanceof Peer.Account account && !includes(account.uid())) {
       return Optional.of(
-          "uid %d is not admitted by this process of uid %d; use its account, or list yours in its %s"
+          "uid %s is not admitted by this process of uid %s; use its account, or list yours in its %s"
               .formatted(account.uid(), Peers.OWN_UID, SETTING));
     }
     return Optional.empty();
