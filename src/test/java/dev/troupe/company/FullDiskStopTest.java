@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("vm")
 @Tag("processes")
+@Tag("root")
 class FullDiskStopTest {
   private static final String SETTINGS =
       """
