@@ -17,6 +17,7 @@ import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.app.ops.local.VoterFolder;
 import dev.troupe.cluster.PrivateFolder;
 import dev.troupe.journal.OpenFolder;
 import dev.troupe.shards.StoreNode;
@@ -58,6 +59,7 @@ public final class NodeProcess {
     }
     try (LockFile lock = lockFolder(settings.data());
         PortClaim ports = PortClaim.of(config, settings)) {
+      checkJournal(settings);
       openLog(settings);
       checkParts(config, settings);
       NodeSettings placed = settings.votes() ? settings : NodeSettings.of(ports.config());
@@ -82,6 +84,21 @@ public final class NodeProcess {
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
+    }
+  }
+
+  /** With other voters, their logs tell a lost journal from a first start. */
+  private static void checkJournal(NodeSettings settings) {
+    Path id = settings.data().resolve(VoterFolder.FILE);
+    Path journal = settings.data().resolve("journal");
+    String[] files = journal.toFile().list();
+    if (settings.members().size() == 1
+        && Files.exists(id)
+        && (files == null || files.length == 0)) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "%s is missing or empty, so this node would found a new cluster beside its other data. Bring the journal back; or, to begin without it, delete %s"
+              .formatted(journal, id));
     }
   }
 

@@ -47,6 +47,18 @@ class NodeProcessTest {
   }
 
   @Test
+  void aLoneVoterThatHasLostItsJournalDoesNotStart() throws Exception {
+    Files.writeString(Files.createDirectory(folder.resolve("n1")).resolve("voter-id"), "1f");
+    CommandFailure failure =
+        start(
+            "",
+            (system, settings) -> {
+              throw new IllegalStateException("nothing is to be started");
+            });
+    assertThat(failure).hasMessageContainingAll("journal is missing", "delete", "voter-id");
+  }
+
+  @Test
   void aBadSettingOfAPartIs() throws Exception {
     CommandFailure failure =
         start(
