@@ -75,7 +75,7 @@ class RealFaultsTest {
               assertThat(client.commands("SET b 1", "GET b", "SET c 1").replies(3))
                   .allMatch(reply -> reply.matches("-(CLUSTERDOWN|TRYAGAIN).*")));
       inTime(() -> assertThat(client.ask("PING")).isEqualTo("+PONG"));
-      group.start("n2");
+      group.start("n2").start("n3");
       Await.until(() -> client.ask("SET later 1").equals("+OK"));
       assertThat(patiently(group, "n1", "EXISTS a b c n")).isEqualTo(":0");
     }
@@ -104,7 +104,7 @@ class RealFaultsTest {
         }
       }
       assertThat(busy).hasSizeBetween(1, 19);
-      group.start("n2");
+      group.start("n2").start("n3");
       for (RawClient client : busy) {
         Await.until(() -> client.ask("SET again 1").equals("+OK"));
       }
@@ -202,7 +202,6 @@ class RealFaultsTest {
   private RealGroup three(String... settings) {
     String all =
         String.join("\n", GROUP_LIMIT, LONG_OFFICE, OWN_THREADS, String.join("\n", settings));
-    all += "\ntroupe.raft.membership.founding-wait = forever";
     return new RealGroup(folder, all, "n1", "n2", "n3").start("n1").start("n2").start("n3");
   }
 }
