@@ -62,10 +62,10 @@ final class Router {
     return role.writer().map(node -> new Target(node, role.epoch()));
   }
 
-  /** This node if it follows. Else any but the writer, which may be none. */
+  /** This node if it follows or cannot write. Else any but the writer, which may be none. */
   Optional<Target> replica() {
     Volume.Role role = database.volume.role();
-    if (role.state() == Volume.State.FOLLOWING) {
+    if (role.state() == Volume.State.FOLLOWING || role.state() == Volume.State.READ_ONLY) {
       return Optional.of(new Target(peers.self().node(), role.epoch()));
     }
     List<String> others =

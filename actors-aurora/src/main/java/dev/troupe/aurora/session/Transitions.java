@@ -75,7 +75,9 @@ final class Transitions {
       return notNow(role == Volume.State.RECOVERING ? "the writer recovers" : "the writer changes");
     }
     return awaitVolume(
-        database.volume.snapshot(job.call.context().seen()),
+        job.call.atWriter()
+            ? database.volume.current()
+            : database.volume.snapshot(job.call.context().seen()),
         taken -> {
           held.snapshot = taken;
           return takeReader(false);

@@ -1,7 +1,6 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeException.Reason;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,6 +18,9 @@ import java.util.function.Supplier;
  * sends the records, and moves the durable point. No stage is completed under the lock.
  */
 final class BufferPool implements Volume {
+  private static final String NO_LEASE =
+      "the writer may lack the last commits, because fewer than four of six segments confirm it; only a replica's session can read";
+
   private final Host host;
   private final Consumer<Instance.Input> instance;
   private final PageCache cache;
@@ -42,7 +44,7 @@ final class BufferPool implements Volume {
     Point point;
     long nextLsn;
     long undurableBytes;
-    long confirmedAt;
+    long leaseEnd;
     List<RedoRecord> unsent = new ArrayList<>();
   }
 
@@ -97,14 +99,27 @@ final class BufferPool implements Volume {
                     : "this node has not reached three segments of each group"));
   }
 
-  /** A writer that was cut off or has stood still may have been replaced, and would be stale. */
   private boolean servesSnapshots() {
     return switch (role.state()) {
-      case FOLLOWING -> true;
-      case OPEN -> head != null && isConfirmed();
-      case READ_ONLY -> head == null || isConfirmed();
+      case FOLLOWING, OPEN, READ_ONLY -> true;
       case ATTACHING, RECOVERING, FENCED -> false;
     };
+  }
+
+  @Override
+  public CompletionStage<Snapshot> current() {
+    return await(
+        () -> {
+          if (holdsLease()) {
+            return new View(durable, null);
+          } else if (role.state() == State.READ_ONLY) {
+            throw new VolumeException(Reason.NO_QUORUM, NO_LEASE);
+          } else if (head == null && role.state() != State.RECOVERING) {
+            throw notWriter();
+          }
+          return null;
+        },
+        this::notReady);
   }
 
   @Override
@@ -116,13 +131,17 @@ final class BufferPool implements Volume {
           }
           requireOpen(head);
           boolean hasRoom = head.undurableBytes < host.settings.undurableBytes();
-          return hasRoom ? new View(head.point, head) : null;
+          // A transaction that changes nothing meets no segment, and may not be stale either.
+          return hasRoom && holdsLease() ? new View(head.point, head) : null;
         },
-        () ->
-            unavailable(
-                role.state() == State.RECOVERING
-                    ? "the writer has not recovered"
-                    : "the segments have not caught up with the earlier commits"));
+        this::notReady);
+  }
+
+  private VolumeException notReady() {
+    return unavailable(
+        role.state() == State.RECOVERING
+            ? "the writer has not recovered"
+            : "four of six segments have not caught up with the writer");
   }
 
   @Override
@@ -236,15 +255,14 @@ final class BufferPool implements Volume {
     return taken;
   }
 
-  /** A read quorum of each group was still in this writer's epoch at that time. */
+  /** Four segments of each group have answered what this writer sent at that time; 0 if never. */
   synchronized void confirm(long at) {
-    head.confirmedAt = Math.max(head.confirmedAt, at);
+    head.leaseEnd = at == 0 ? 0 : at + host.settings.lease().toNanos();
   }
 
-  /** Whether that was so lately that the manager cannot have missed the writer since. */
-  synchronized boolean isConfirmed() {
-    Duration lasts = host.settings.writerTimeout().minus(host.settings.tick().multipliedBy(3));
-    return head.confirmedAt > 0 && host.now() - head.confirmedAt < lasts.toNanos();
+  /** While it does, no other writer can recover: see {@link LeaseGrant}. */
+  synchronized boolean holdsLease() {
+    return head != null && host.now() < head.leaseEnd;
   }
 
   /** The writer's VDL has moved over these records. */

@@ -203,9 +203,9 @@ final class GroupWriter {
     return !progress.full && ticks - progress.heardAt <= PROBE_TICKS + host.settings.timeoutTicks();
   }
 
-  /** When the newest message left that a read quorum has answered. */
+  /** When the newest message left that a write quorum has answered. It meets each read quorum. */
   long confirmedAt() {
-    return group.reachedBy(ProtectionGroup.READ_QUORUM, member -> members.get(member.id()).sentAt);
+    return group.reachedBy(ProtectionGroup.WRITE_QUORUM, it -> members.get(it.id()).sentAt);
   }
 
   /** The members that the manager may now count in read quorums. */

@@ -5,6 +5,8 @@ import dev.troupe.aurora.volume.VolumeMessage.AskDurable;
 import dev.troupe.aurora.volume.VolumeMessage.Durable;
 import dev.troupe.aurora.volume.VolumeMessage.Follow;
 import dev.troupe.aurora.volume.VolumeMessage.InstanceReport;
+import dev.troupe.aurora.volume.VolumeMessage.Request;
+import dev.troupe.aurora.volume.VolumeMessage.Survey;
 import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import java.util.HashSet;
 import java.util.List;
@@ -96,13 +98,19 @@ abstract sealed class Replica extends Instance {
       follow(0);
     }
     if (isWriterSilent() && silentTicks % 3 == 0) {
-      for (ProtectionGroup group : configuration.groups()) {
-        group
-            .nodes()
-            .forEach(to -> host.sendToSegment(to, group.number(), ToStorage.ALL, new AskDurable()));
-      }
+      askSegments(new AskDurable());
+    }
+    if (state() == Volume.State.ATTACHING && !configuration.epoch().open()) {
+      // It may have been the writer, and its successor need not wait until that lease has run out.
+      askSegments(new Survey(configuration.epoch().number(), Long.MAX_VALUE));
     }
     return this;
+  }
+
+  private void askSegments(Request request) {
+    for (ProtectionGroup group : configuration.groups()) {
+      group.nodes().forEach(to -> host.sendToSegment(to, group.number(), ToStorage.ALL, request));
+    }
   }
 
   private void follow(long askedAt) {

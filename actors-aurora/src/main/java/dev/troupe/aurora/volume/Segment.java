@@ -81,6 +81,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     final Parts parts;
     final SegmentLog log;
     final SegmentPages pages;
+    final LeaseGrant lease;
     Configuration configuration;
     boolean crowded;
     long oldestRead;
@@ -92,6 +93,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
       this.parts = parts;
       this.log = log;
       this.pages = new SegmentPages(parts, log);
+      this.lease = new LeaseGrant(parts.host());
       this.configuration = configuration;
       this.peer = parts.host().random.nextInt(ProtectionGroup.SEGMENTS);
     }
@@ -333,6 +335,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     if (request instanceof InEpoch stamped && stamped.epoch() != log.epoch()) {
       host.compareConfigurations(from); // this is how an old writer learns that it is fenced
     } else if (request instanceof Write write) {
+      memory.lease.renew(from);
       onWrite(write);
     } else if (request instanceof ReadPage read) {
       onRead(from, read);
@@ -351,7 +354,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     long epoch = log.epoch();
     Point durable = hot.durable();
     long merged = hot.merged();
-    if (request instanceof Survey survey) {
+    if (request instanceof Survey survey && memory.lease.admitsSurveyBy(from)) {
       Iterator<RedoRecord> rest =
           hot.between(Math.max(survey.after(), durable.lsn()), Long.MAX_VALUE);
       List<RedoRecord> batch = RedoRecord.batch(rest, batchBytes);

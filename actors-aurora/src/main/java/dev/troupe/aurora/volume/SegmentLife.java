@@ -25,6 +25,7 @@ final class SegmentLife {
   private final Checkpoint saved;
   private final SegmentLog log;
   private final UnaryOperator<RedoRecord> shared;
+  private final Configuration atStart;
   private Configuration configuration;
   private boolean replayed;
 
@@ -35,6 +36,7 @@ final class SegmentLife {
       UnaryOperator<RedoRecord> shared) {
     this.parts = parts;
     this.saved = saved;
+    this.atStart = configuration;
     this.configuration = configuration;
     this.shared = shared;
     this.log = new SegmentLog(parts.host(), saved, parts.journal());
@@ -104,7 +106,12 @@ final class SegmentLife {
 
   private Behavior<Input> serve() {
     parts.context().getSelf().tell(new Reconfigured(configuration));
-    return new Segment.FillingHoles(new Segment.Memory(parts, log, configuration), false);
+    Segment.Memory memory = new Segment.Memory(parts, log, configuration);
+    if (saved.event() > 0) { // it may have granted a lease just before it stopped
+      boolean knowsHolder = atStart.epoch().open() && atStart.epoch().number() >= log.epoch();
+      memory.lease.renew(knowsHolder ? atStart.writer() : "");
+    }
+    return new Segment.FillingHoles(memory, false);
   }
 
   /** Its disk does not have what the others count on, so it answers nobody until it is replaced. */

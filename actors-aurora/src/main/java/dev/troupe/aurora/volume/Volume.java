@@ -98,16 +98,19 @@ public interface Volume {
   Role role();
 
   /**
-   * The newest durable state that this node knows, on a writer or a replica.
+   * The newest durable state that this node knows, on a writer or a replica. It may be old.
    *
    * @param atLeast waits for this LSN of a durable commit; 0 waits only until the node is attached
    */
   CompletionStage<Snapshot> snapshot(long atLeast);
 
+  /** A state with each commit that was answered before this call. It needs the writer's lease. */
+  CompletionStage<Snapshot> current();
+
   /**
    * Begins a transaction at the end of the log. The caller lets one write at a time. Waits while
-   * the writer recovers, or while too much of the log is not yet durable. Fails with {@code
-   * NOT_WRITER} on a replica, and with {@code NO_QUORUM} on a writer that is read only.
+   * the writer recovers or lacks its lease, or while too much of the log is not yet durable. Fails
+   * with {@code NOT_WRITER} on a replica, and with {@code NO_QUORUM} on a writer that is read only.
    */
   CompletionStage<Transaction> begin();
 

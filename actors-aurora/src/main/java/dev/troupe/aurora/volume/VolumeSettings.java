@@ -88,6 +88,11 @@ public record VolumeSettings(
     return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
   }
 
+  /** For how long a writer trusts the segments' answers. They keep their word a quarter longer. */
+  Duration lease() {
+    return writerTimeout.multipliedBy(3).dividedBy(4);
+  }
+
   long ticks(Duration time) {
     return Math.max(1, time.toNanos() / tick().toNanos());
   }

@@ -53,7 +53,7 @@ abstract sealed class Writer extends Instance {
       surveyAll();
     }
 
-    /** With a read quorum alone it serves what is known to be durable, and keeps trying. */
+    /** With a read quorum alone it serves as a replica does, and keeps trying. */
     @Override
     Volume.State state() {
       boolean stuck = outcome != null && ticks > host.settings.timeoutTicks();
@@ -183,12 +183,16 @@ abstract sealed class Writer extends Instance {
       }
       configuration = now;
       log.configure(now);
+      pool.confirm(log.confirmedAt()); // a member that has left holds up no recovery
       return this;
     }
 
     @Override
     final Instance onTick() {
       pool.confirm(log.confirmedAt());
+      if (state() == Volume.State.OPEN && !pool.holdsLease()) {
+        log.groups.forEach(GroupWriter::probe);
+      }
       replicas.onTick(log.vdl());
       log.oldestRead = replicas.oldestRead(pool.oldestRead());
       log.groups.forEach(GroupWriter::onTick);
@@ -210,15 +214,15 @@ abstract sealed class Writer extends Instance {
     private void onAck(Ack ack) {
       long before = log.vdl().lsn();
       List<RedoRecord> durable = log.onAck(ack);
-      if (!pool.isConfirmed()) {
+      if (!pool.holdsLease()) {
         pool.confirm(log.confirmedAt());
         pool.wake();
       }
       if (!durable.isEmpty()) {
         host.meters.commits.add(durable.stream().filter(RedoRecord::ends).count());
         host.meters.pageBytes.add((long) durable.size() * Volume.PAGE_BYTES);
-        replicas.send(before, log.vdl(), durable);
         pool.makeDurable(log.vdl(), durable);
+        replicas.send(before, log.vdl(), durable);
         pool.wake();
       }
     }

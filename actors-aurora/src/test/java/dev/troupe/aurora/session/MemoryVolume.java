@@ -187,6 +187,15 @@ final class MemoryVolume {
       }
 
       @Override
+      public CompletionStage<Snapshot> current() {
+        synchronized (MemoryVolume.this) {
+          return node.equals(writer)
+              ? snapshot(0)
+              : failedFuture(new VolumeException(Reason.NOT_WRITER, node + " is a replica"));
+        }
+      }
+
+      @Override
       public CompletionStage<Transaction> begin() {
         synchronized (MemoryVolume.this) {
           return node.equals(writer)

@@ -29,7 +29,7 @@ class SqlClusterTest {
   @RegisterExtension
   final TroupeCluster cluster =
       TroupeCluster.ofVoters(3)
-          .config("troupe.aurora.sql { unavailable-after = 100 s, replica-reads-after = 1 h }")
+          .config("troupe.aurora.sql.unavailable-after = 100 s")
           .with(AuroraNode::get);
 
   @Test

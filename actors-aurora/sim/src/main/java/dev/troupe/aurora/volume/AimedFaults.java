@@ -1,7 +1,9 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.aurora.volume.VolumeMessage.Configured;
 import dev.troupe.aurora.volume.VolumeMessage.Cut;
+import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
 import dev.troupe.aurora.volume.VolumeMessage.Write;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -33,13 +35,15 @@ final class AimedFaults implements Runnable {
   @Override
   public void run() {
     String node = world.nodes.get(random.nextInt(world.nodes.size()));
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(10)) {
       case 0 -> loseZone(node);
       case 1 -> killWriterInCommit(false);
       case 2 -> killWriterInCommit(true);
       case 3 -> freezeWriter();
       case 4 -> damagePage();
       case 5 -> drain(node, random.nextInt(3) > 0);
+      case 6 -> cutOffWriter(true);
+      case 7 -> cutOffWriter(false);
       default -> loseDisk(node);
     }
   }
@@ -82,6 +86,21 @@ final class AimedFaults implements Runnable {
     sim.trace("WRITER " + writer.name() + " freezes");
     writer.pause();
     sim.schedule(Duration.ofMillis(random.nextLong(600, 1_200)), writer::resume);
+  }
+
+  /** It is replaced, and does not learn of that. It may reach its segments up to the end. */
+  private void cutOffWriter(boolean fromSegmentsToo) {
+    String writer = world.writer();
+    sim.trace("WRITER " + writer + " is cut off from " + (fromSegmentsToo ? "all" : "the manager"));
+    world.count("writers that were cut off");
+    Duration end = sim.now().plusMillis(random.nextLong(700, 1_500));
+    world.carries =
+        sent ->
+            sim.now().compareTo(end) > 0
+                || sent.from().equals(writer) == sent.to().equals(writer)
+                || !(fromSegmentsToo
+                    || sent.content() instanceof Heartbeat
+                    || sent.content() instanceof Configured);
   }
 
   private void damagePage() {

@@ -17,8 +17,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Whole runs of the volume, each decided by a seed. Beside the usual faults, writers die in commits
- * and in recoveries, zones fail, pages rot, and nodes retire. A seed has 3, 4, 3 or 6 nodes by its
- * remainder of 4, and a multiple of 16 has one. In odd seeds a node loses its disk.
+ * and in recoveries or are cut off, zones fail, pages rot, and nodes retire. A seed has 3, 4, 3 or
+ * 6 nodes by its remainder of 4, and a multiple of 16 has one. In odd seeds a node loses its disk.
  *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
@@ -92,6 +92,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
     world.awaitMerged();
     List<Long> all = LongStream.range(0, ListAppends.LISTS).boxed().toList();
     expect(world, load.append(world.writer(), all, true));
+    expect(world, load.readCurrent(world.writer(), all, false));
     world.nodes.forEach(node -> expect(world, load.read(node, all, true, Duration.ZERO)));
   }
 

@@ -60,18 +60,57 @@ final class ListAppends {
     this.random = sim.random();
   }
 
-  /** A write at any node that takes itself for the writer, or a read at any node. */
+  /**
+   * A write at any node that takes itself for the writer, or a replica's read at any node. Each
+   * such writer may also get an ordinary read, though it be cut off or frozen.
+   */
   void step() {
-    List<String> writers =
-        world.nodes.stream()
-            .filter(node -> world.stateOf(node) == State.OPEN && sim.node(node).isUp())
-            .toList();
+    for (String node : nodesIn(State.OPEN, State.READ_ONLY)) {
+      if (random.nextInt(3) == 0) {
+        var unused = readCurrent(node, pages(), random.nextInt(4) == 0);
+      }
+    }
+    List<String> writers = nodesIn(State.OPEN);
     if (!writers.isEmpty() && random.nextInt(3) > 0) {
       var unused = append(any(writers), pages(), random.nextInt(8) == 0);
     } else {
       Duration held = Duration.ofMillis(random.nextInt(8) == 0 ? random.nextInt(600) : 0);
       var unused = read(any(world.nodes), pages(), random.nextBoolean(), held);
     }
+  }
+
+  private List<String> nodesIn(State... states) {
+    return world.nodes.stream()
+        .filter(node -> List.of(states).contains(world.stateOf(node)) && sim.node(node).isUp())
+        .toList();
+  }
+
+  /**
+   * Reads the lists as an ordinary session does, which is told nothing of what others have seen.
+   *
+   * @param mayWrite whether it does so in a writing transaction, which then changes nothing
+   */
+  CompletableFuture<List<List<Long>>> readCurrent(String node, List<Long> pages, boolean mayWrite) {
+    boolean[] committed = {false};
+    Function<Snapshot, CompletionStage<Result>> work =
+        snapshot ->
+            images(snapshot, pages)
+                .thenCompose(
+                    images -> {
+                      if (!mayWrite) {
+                        return CompletableFuture.completedFuture(checked(snapshot, pages, images));
+                      }
+                      Commit commit = ((Transaction) snapshot).commit(List.of());
+                      committed[0] = true;
+                      return commit.durable().thenApply(done -> result(images, commit.lsn()));
+                    })
+                .whenComplete((result, failure) -> snapshot.close());
+    return call(
+        node,
+        reads(pages),
+        true,
+        volume -> (mayWrite ? volume.begin() : volume.current()).thenCompose(work),
+        () -> committed[0]);
   }
 
   /** Appends to each of the lists in one transaction, which also reads them. */
@@ -204,7 +243,7 @@ final class ListAppends {
     Serializability.violation(all, false)
         .ifPresent(why -> fail("the history is serializable", why));
     Serializability.violation(inRealTime, true)
-        .ifPresent(why -> fail("commits and fresh reads are in the order of time", why));
+        .ifPresent(why -> fail("commits and ordinary reads are linearizable", why));
   }
 
   private void fail(String rule, String why) {

@@ -25,6 +25,7 @@ class AuroraSimulationTest {
             List.of(
                 "lost zones",
                 "lost disks",
+                "writers that were cut off",
                 "recoveries that annulled records",
                 "writers killed in their recovery",
                 "replaced segments",

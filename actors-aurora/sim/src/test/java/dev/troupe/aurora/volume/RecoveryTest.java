@@ -202,7 +202,7 @@ class RecoveryTest extends Scripted {
     long lsn = write(2, 0);
     world.carries = sent -> !(sent.to().equals(old) && sent.content() instanceof Configured);
 
-    CompletableFuture<Snapshot> stale = world.on(old, volume -> volume.snapshot(0));
+    CompletableFuture<Snapshot> stale = world.on(old, Volume::current);
     CompletableFuture<Void> commit =
         world.on(old, volume -> late.commit(List.of(Change.replace(0, image(3, 1)))).durable());
     sim.node(old).resume();
@@ -210,8 +210,8 @@ class RecoveryTest extends Scripted {
     world.carries = sent -> true;
 
     assertThat(failure(commit)).isIn(Reason.UNKNOWN_OUTCOME, Reason.NOT_WRITER);
-    assertThat(await(stale).lsn()).isEqualTo(lsn);
-    assertThat(read(old, 0, 0)).containsExactly(2);
+    assertThat(failure(stale)).isEqualTo(Reason.NOT_WRITER);
+    assertThat(read(old, lsn, 0)).containsExactly(2);
     assertThat(world.stateOf(old)).isEqualTo(State.FOLLOWING);
   }
 
@@ -321,7 +321,7 @@ class RecoveryTest extends Scripted {
     sim.runUntil("a new writer", () -> !world.writer().equals(old), VolumeWorld.LIMIT);
     write(1, 0);
 
-    assertThat(failure(world.on(old, volume -> volume.snapshot(0)))).isEqualTo(Reason.UNAVAILABLE);
+    assertThat(failure(world.on(old, Volume::current))).isEqualTo(Reason.NO_QUORUM);
     assertThat(world.stateOf(old)).isEqualTo(State.READ_ONLY);
   }
 
