@@ -1,6 +1,7 @@
 package dev.troupe.aurora.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.troupe.testkit.mutant.Mutant;
 import dev.troupe.testkit.sim.Counts;
@@ -9,6 +10,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuroraSimulationTest {
   static final AuroraSimulation SIMULATION =
@@ -36,6 +39,13 @@ class AuroraSimulationTest {
                 "calls that ended with NO_QUORUM",
                 "calls that ended with UNKNOWN_OUTCOME"))
         .allMatch(part -> all.of(part) > 0);
+  }
+
+  /** Without the segments' lease, a read in these runs misses a commit that was answered. */
+  @ParameterizedTest
+  @ValueSource(longs = {11, 19})
+  void noOrdinaryReadIsStale(long seed) {
+    assertThatCode(() -> SIMULATION.run(seed)).doesNotThrowAnyException();
   }
 
   @Test
