@@ -34,8 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class LinuxDifferentialTest {
   private static final int SEEDS = Integer.getInteger("vm.seeds", 60);
+
+  /** Linux forgets the account of a client that has reset its connection. */
   private static final String SETTINGS =
-      "troupe.vm { failure-timeout = 20s, gateway.timeout = 60s, call-timeout = 60s, hash-every = 100ms }";
+      """
+      troupe.allowed-accounts = ["*"]
+      troupe.vm { failure-timeout = 20s, gateway.timeout = 60s, call-timeout = 60s, hash-every = 100ms }
+      """;
 
   /** An error in the place of another outcome, after the same bytes. */
   private record Difference(

@@ -96,6 +96,7 @@ class GfsNodeTest {
     try (TroupeCluster cluster = nodes.start()) {
       Gfs gfs = cluster.on("n1", GfsNode::get).client();
       cluster.on("n2", GfsNode::get);
+      cluster.on("n3", ClusterNode::get).masters(); // The masters' group awaits its first members.
       await(gfs.mkdirs("/ready"));
       var written = gfs.writeString("/first", "kept thrice").toCompletableFuture();
       // Longer than suspect-after, for which the hints of a cluster that was forming last.
