@@ -9,9 +9,17 @@ import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.TypedSql;
+import dev.troupe.aurora.migration.TimeCollations;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.AmbiguityCheck;
 import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeText;
+import dev.troupe.net.NodeClock;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -41,7 +49,6 @@ final class Connection {
   /** The library allows more, but native SQLite could not open the export. */
   private static final int MOST_COLUMNS = 2000;
 
-  private static final int UTF8 = 1;
   private static final int UTF8_AND_INNOCUOUS = 0x200001;
   private static final int STEPS_BETWEEN_CHECKS = 1000;
   private static final int CACHED_STATEMENTS = 128;
@@ -51,14 +58,20 @@ final class Connection {
   private static final Flag[] FLAGS = Flag.values();
 
   /**
-   * Functions that we replace. Two would show other sessions' counts, and one takes the address of
-   * code as its argument. The last is our own.
+   * Functions that we replace. Two would show other sessions' counts, two the day and hour in UTC,
+   * and one takes the address of code as its argument. The last is our own.
    */
   private static final List<String> FUNCTIONS =
       List.of(
-          "changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer", AmbiguityCheck.FUNCTION);
+          "changes",
+          "total_changes",
+          "current_date",
+          "current_time",
+          "fts3_tokenizer",
+          "fts3_tokenizer",
+          AmbiguityCheck.FUNCTION);
 
-  private static final int[] ARITIES = {0, 0, 1, 2, 2};
+  private static final int[] ARITIES = {0, 0, 0, 0, 1, 2, 2};
 
   private final Sqlite sqlite;
   private final Limits limits;
@@ -73,6 +86,7 @@ final class Connection {
   private boolean stoppable;
   private Signatures signatures;
   private RowSink sink;
+  private ZoneId zone = ZoneOffset.UTC;
 
   /** The columns of the client's text while a rewritten one runs; else empty. */
   private List<SqlColumn> ownColumns = List.of();
@@ -113,9 +127,6 @@ final class Connection {
       for (int i = 0; i < FUNCTIONS.size(); i++) {
         replaceFunction(i);
       }
-      for (int i = 0; i < Sqlite.COLLATIONS.size(); i++) {
-        addCollation(i);
-      }
       check(sqlite.typed.register(db));
       // The volume makes commits atomic and durable, so the journal serves only ROLLBACK.
       command("PRAGMA synchronous = off");
@@ -136,14 +147,6 @@ final class Connection {
                     new long[] {db, name, ARITIES[index], UTF8_AND_INNOCUOUS, index, code, 0, 0})));
   }
 
-  private void addCollation(int index) {
-    int code = sqlite.call("xComparePtr");
-    check(
-        sqlite.with(
-            Sqlite.COLLATIONS.get(index).name(),
-            name -> sqlite.call("sqlite3_create_collation", db, name, UTF8, index, code)));
-  }
-
   private void answer(int context, int arguments) {
     int function = sqlite.call("sqlite3_user_data", context);
     if (function == TypedFunctions.SCALAR) {
@@ -161,6 +164,11 @@ final class Connection {
             sqlite.call("sqlite3_value_int", sqlite.memory.readInt(arguments)),
             sqlite.call("sqlite3_value_int", sqlite.memory.readInt(arguments + Integer.BYTES)));
         sqlite.call("sqlite3_result_int64", context, 1);
+      }
+      case "current_date", "current_time" -> {
+        LocalDateTime now = LocalDateTime.ofInstant(sqlite.system.now, zone).withNano(0);
+        boolean day = FUNCTIONS.get(function).equals("current_date");
+        sqlite.typed.give(context, TimeText.of(now, day ? SqlType.DATE : SqlType.TIME));
       }
       case "total_changes" ->
           sqlite.call("sqlite3_result_int64", context, variables.totalChanges() + own);
@@ -212,11 +220,13 @@ final class Connection {
   /** Runs a query for all its arguments, or for none. */
   List<SqlResult> run(Query query) {
     ownColumns = List.of();
+    zone = ZoneOffset.UTC;
     if (!Declarations.precede(query.sql())) {
       return runAll("", query);
     }
     TypedSql.Checked checked = signatures().checked(query.sql());
     ownColumns = checked.columns();
+    zone = checked.zone();
     return runAll(
         checked.before(),
         new Query(checked.sql(), query.names(), query.arguments(), query.changesRows()));
@@ -294,6 +304,7 @@ final class Connection {
     totalBefore = sqlite.callLong("sqlite3_total_changes64", db);
     List<List<Object>> rows = new ArrayList<>();
     sqlite.ambiguities.reset();
+    sqlite.system.now = Instant.ofEpochMilli(NodeClock.system().wallMillis());
     stoppable = true;
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
@@ -348,7 +359,7 @@ final class Connection {
   }
 
   Signature signature(String sql) {
-    return signatures().of(sql);
+    return signatures().of(TimeCollations.removed(sql));
   }
 
   private Signatures signatures() {

@@ -15,11 +15,9 @@ import com.dylibso.chicory.wasm.types.FunctionImport;
 import com.dylibso.chicory.wasm.types.MemoryLimits;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.types.AmbiguityCheck;
-import dev.troupe.aurora.types.TimeCollation;
 import io.roastedroot.sqlite4j.SQLiteModule;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
@@ -28,8 +26,6 @@ import java.util.function.IntUnaryOperator;
 final class Sqlite {
   /** The library is linked for this much memory, and cannot start with less. */
   static final int INITIAL_PAGES = 500;
-
-  static final List<TimeCollation> COLLATIONS = List.of(TimeCollation.values());
 
   private static final WasmModule MODULE = SQLiteModule.load();
 
@@ -44,7 +40,7 @@ final class Sqlite {
   private static final int SCRATCH_BYTES = 16 << 10;
 
   private final Instance instance;
-  private final SystemCalls system;
+  final SystemCalls system;
   private final Map<String, ExportFunction> functions = new HashMap<>();
   private final int stack;
   private final int scratch;
@@ -75,7 +71,6 @@ final class Sqlite {
       WasmFunctionHandle handle =
           switch (name) {
             case "xProgress" -> (self, args) -> new long[] {mustStop.getAsBoolean() ? 1 : 0};
-            case "xCompare" -> (self, args) -> new long[] {collate(self.memory(), args)};
             case "xFunc" ->
                 (self, args) -> {
                   function.call((int) args[0], (int) args[2]);
@@ -105,14 +100,6 @@ final class Sqlite {
     instance.global(STACK_POINTER).setValue((stack + STACK_BYTES) & -16);
     scratch = call("malloc", SCRATCH_BYTES);
     out = call("malloc", 8);
-  }
-
-  /** The arguments are the collation's index, and the length and address of each text. */
-  private int collate(Memory memory, long[] args) {
-    return ambiguities.compare(
-        COLLATIONS.get((int) args[0]),
-        memory.readBytes((int) args[2], (int) args[1]),
-        memory.readBytes((int) args[4], (int) args[3]));
   }
 
   /** Each step would copy the whole memory, and doubling could pass the limit. */

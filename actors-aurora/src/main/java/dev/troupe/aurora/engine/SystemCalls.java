@@ -2,8 +2,8 @@ package dev.troupe.aurora.engine;
 
 import com.dylibso.chicory.runtime.Memory;
 import dev.troupe.aurora.SqlException;
-import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -39,6 +39,9 @@ final class SystemCalls {
    * SQLite calls fchmod on a new temporary file unless fstat fails, and this build lacks fchmod.
    */
   private boolean refusesNextStat;
+
+  /** The clock stands still during a statement, so that all its readings agree. */
+  Instant now = Instant.EPOCH;
 
   SystemCalls(DatabaseFile file) {
     this.file = file;
@@ -101,8 +104,7 @@ final class SystemCalls {
         memory.writeI32((int) args[1], 0);
       }
       case "clock_time_get" ->
-          memory.writeLong(
-              (int) args[2], TimeUnit.MILLISECONDS.toNanos(NodeClock.system().wallMillis()));
+          memory.writeLong((int) args[2], TimeUnit.MILLISECONDS.toNanos(now.toEpochMilli()));
       case "fd_sync", "path_unlink_file" -> {}
       default -> {
         return NOT_SUPPORTED;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.expressions.Functions;
+import dev.troupe.aurora.types.TimeText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +71,12 @@ final class TypedFunctions {
   void call(String callback, int context, int arguments) {
     try {
       if (callback.equals("xFunc")) {
-        give(
-            context,
-            Functions.apply("" + take(arguments, 0), take(arguments, 1), take(arguments, 2)));
+        String operation = "" + take(arguments, 0);
+        Object value = take(arguments, 1);
+        if (operation.equals(Functions.WRITTEN) && value instanceof String text) {
+          TimeText.parse(text).ifPresent(sqlite.ambiguities::written);
+        }
+        give(context, Functions.apply(operation, value, take(arguments, 2)));
       } else {
         aggregate(callback, context, arguments);
       }
@@ -116,7 +120,7 @@ final class TypedFunctions {
         sqlite.call("sqlite3_value_blob", value), sqlite.call("sqlite3_value_bytes", value));
   }
 
-  private void give(int context, Object value) {
+  void give(int context, Object value) {
     if (value instanceof Long number) {
       sqlite.call("sqlite3_result_int64", context, number);
     } else if (value instanceof Double number) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads expressions by SQLite's grammar, and hands each operation to {@link Operations}. */
@@ -81,7 +82,8 @@ final class ExpressionReader {
     List<Term> all = new ArrayList<>(List.of(left));
     switch (operator) {
       case "COLLATE" -> {
-        return left.withCollation(in.name()).at(in.since(left.first()));
+        in.name();
+        return left.asText().at(in.since(left.first()));
       }
       case "NULL", "ISNULL", "NOTNULL" -> all.add(Term.of(Type.of(Kind.NULL)));
       case "IN" ->
@@ -116,7 +118,7 @@ final class ExpressionReader {
 
   private static Term row(List<Column> columns) {
     return new Term(
-        Type.of(Kind.OTHER), -1, -1, "", "", columns.stream().map(Column::value).toList());
+        Type.of(Kind.OTHER), -1, -1, "", false, columns.stream().map(Column::value).toList());
   }
 
   private Term operand() {
@@ -139,7 +141,7 @@ final class ExpressionReader {
     }
     Type type = atom(word);
     if (word.equals("CURRENT_DATE")) {
-      operations.times.zone.toToday(in.since(first));
+      in.replace(in.since(first), operations.times.today());
     }
     return in.since(first).as(type);
   }
@@ -149,7 +151,7 @@ final class ExpressionReader {
         queries.comes()
             ? queries.query().stream().map(it -> it.value().withExact("")).toList()
             : in.list(this::expression);
-    return all.size() == 1 ? all.get(0) : new Term(Type.of(Kind.OTHER), -1, -1, "", "", all);
+    return all.size() == 1 ? all.get(0) : new Term(Type.of(Kind.OTHER), -1, -1, "", false, all);
   }
 
   private Term number(int first) {
@@ -169,7 +171,7 @@ final class ExpressionReader {
       name = in.name();
     }
     if (parameter > 0) {
-      return Type.of(in.declarations.parameter(parameter));
+      return Type.of(in.declarations.parameter(parameter)).from(Type.Origin.PARAMETER);
     } else if (word.startsWith("'") && table.isEmpty()) {
       return Type.of(Kind.UNKNOWN);
     } else if (word.equals("X") && in.word().startsWith("'") && in.tokens.touchesNext(in.at - 1)) {
@@ -178,9 +180,9 @@ final class ExpressionReader {
     }
     return switch (word) {
       case "NULL" -> Type.of(Kind.NULL);
-      case "CURRENT_DATE" -> Type.of(Kind.DATE);
-      case "CURRENT_TIME" -> Type.of(Kind.TIME);
-      case "CURRENT_TIMESTAMP" -> Type.of(Kind.TIMESTAMPTZ);
+      case "CURRENT_DATE" -> Type.of(Kind.DATE).from(Type.Origin.FUNCTION);
+      case "CURRENT_TIME" -> Type.of(Kind.TIME).from(Type.Origin.FUNCTION);
+      case "CURRENT_TIMESTAMP" -> Type.of(Kind.TIMESTAMPTZ).from(Type.Origin.CLOCK);
       default -> queries.scope.type(table, name);
     };
   }
@@ -283,22 +285,23 @@ final class ExpressionReader {
     String name = key.first() == key.last() ? in.tokens.unquoted(key.first()) : "";
     int number =
         key.kind() == Kind.INTEGER && name.matches("\\d{1,4}") ? Integer.parseInt(name) : 0;
-    if (number > 0 && number <= results.size()) {
-      Term result = results.get(number - 1).value();
-      key = result.at(key);
-    } else if (prefersResults && !name.isEmpty()) {
-      Term result =
-          results.stream()
-              .filter(it -> it.name().equalsIgnoreCase(name))
-              .map(Column::value)
-              .findFirst()
-              .orElse(key);
-      key = key.as(result.type()).withExact(result.exact());
+    Optional<Column> result =
+        number > 0 && number <= results.size()
+            ? Optional.of(results.get(number - 1))
+            : results.stream()
+                .filter(it -> prefersResults && it.name().equalsIgnoreCase(name))
+                .findFirst();
+    if (result.isPresent()) {
+      Term value = result.get().value();
+      key = value.at(key);
+      if (operations.needsSorting(value)) { // No function takes a result's number or name.
+        in.replace(key, value.first() < 0 ? Scope.quoted(result.get().name()) : in.text(value));
+      }
     }
     if (!prefersResults) {
       operations.group(key);
     }
-    operations.times.sort(key, number == 0);
+    operations.sorted(key);
     String direction = in.is("DESC") ? " DESC" : "";
     in.take("ASC", "DESC");
     in.at += in.is("NULLS") ? 2 : 0;

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the index of a query for the first or last times. Their order is not that of the texts, but
- * they lie within two days of the rows that the texts' order would give.
+ * Keeps the index of a query for the first or last times of an unchecked column. Their order is not
+ * that of the texts, but they lie within two days of the rows that the texts' order would give.
  *
  * @param from the clause with its keyword
  * @param where the clause with its keyword, or an empty range behind FROM's
@@ -62,6 +62,7 @@ record FirstRows(Source in, Scope scope, Term from, Term where) {
     String name = in.tokens.unquoted(end);
     Type type = Scope.find(scope.all(table), name).orElse(Type.of(Kind.OTHER));
     if (!type.isStored()
+        || !type.hasSpellings()
         || type.kind().compareTo(Kind.TIMESTAMP) < 0
         || (table.isEmpty() && isAlias(name))) {
       return;

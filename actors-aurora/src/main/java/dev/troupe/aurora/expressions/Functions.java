@@ -5,7 +5,9 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The SQL functions that rewritten statements call. Each fails with a {@link SqlException}. */
 public final class Functions {
@@ -17,6 +19,12 @@ public final class Functions {
 
   /** The aggregate for its average. */
   public static final String AVERAGE = "troupe_avg";
+
+  /** The operation that drops the offset of an unchecked TIMESTAMP, which the engine notes. */
+  public static final String WRITTEN = "WRITTEN";
+
+  /** The spellings of a UUID. */
+  public static final Pattern UUID = Pattern.compile("\\{?(\\p{XDigit}{4}-?){8}\\}?");
 
   /** The decimal digits that every double keeps. */
   static final int DIGITS = 15;
@@ -63,18 +71,24 @@ public final class Functions {
       case "STORED_NUMBER" -> {
         if (one instanceof String) {
           throw TypedSql.refusal(
-              "mixing a number with a date or a time",
-              "the time in quotes, or unixepoch(x) or julianday(x)");
+              "mixing a number with a date, a time or a text such as $3.00",
+              "a time in quotes or as unixepoch(x), and MONEY as a bare number");
         }
         yield one;
       }
-      case "NUMBER" -> result(decimal(one));
+      case "NUMBER" -> number(decimal(one));
+      case "WHOLLY" -> parse(one).map(it -> number(decimal(one))).orElse(one);
+      case "REAL" -> decimal(one).doubleValue();
+      case "UUID" -> one instanceof String text ? uuid(text) : one;
+      case "KEPT" -> kept(one);
       case "NEAREST" -> nearest(decimal(one));
       case "REST" -> rest(decimal(one));
       case "WHOLE" -> one instanceof Double real ? (Object) Math.rint(real) : one;
-      case "IN_ZONE", "UTC_IN_ZONE" ->
-          one instanceof String text ? inZone(operation, text, other.toString()) : one;
-      case "DIGITS" -> one instanceof Double ? one.toString() : one;
+      case "DIGITS" ->
+          one instanceof Double real
+                  && parse(real).filter(it -> it.doubleValue() != real).isPresent()
+              ? real.toString()
+              : one;
       case "READ" -> parse(one).map(Functions::nearest).orElse(one);
       case "FIT" -> parse(one).map(it -> fit(decimal(one), other.toString())).orElse(one);
       case "TEXT" ->
@@ -84,32 +98,50 @@ public final class Functions {
                       it.setScale(Math.max(places(decimal(other)), it.stripTrailingZeros().scale()))
                           .toPlainString())
               .orElse(one);
-      case "DATE",
-          "TIME",
-          "TIMESTAMP",
-          "UTC",
-          "WITH_UTC",
-          "SECONDS",
-          "VALID",
-          "EARLIEST",
-          "LATEST",
-          "EARLIEST_CLOCK",
-          "LATEST_CLOCK",
-          "DAYS_BEFORE",
-          "DAYS_AFTER" ->
-          one instanceof String text
-              ? TimeTexts.apply(operation, text, places(decimal(other)))
-              : one;
-      default -> calculate(operation, decimal(one), decimal(other)).toString();
+      case "+",
+          "-",
+          "*",
+          "/",
+          "%",
+          "MOD",
+          "NEGATE",
+          "ABS",
+          "SIGN",
+          "ROUND",
+          "TRUNC",
+          "FLOOR",
+          "CEIL",
+          "CEILING" ->
+          calculate(operation, decimal(one), decimal(other)).toString();
+      default -> one instanceof String text ? time(operation, text, other.toString()) : one;
     };
   }
 
-  private static String inZone(String operation, String text, String zone) {
+  private static String time(String operation, String text, String argument) {
     try {
-      return TimeTexts.inZone(text, zone, operation.startsWith("UTC"));
-    } catch (DateTimeException e) {
+      return TimeTexts.apply(operation, text, argument);
+    } catch (DateTimeException | NumberFormatException e) {
       throw failure(e.getMessage());
     }
+  }
+
+  /** A UUID in lower case and with its four hyphens; any other text as it is. */
+  public static String uuid(String text) {
+    return UUID.matcher(text).matches()
+        ? text.toLowerCase(Locale.ROOT)
+            .replaceAll("[-{}]", "")
+            .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-")
+        : text;
+  }
+
+  /** The column of a foreign type makes a number of a text such as 0101. */
+  private static Object kept(Object value) {
+    if (value instanceof String text
+        && parse(text).filter(it -> !nearest(it).toString().equals(text)).isPresent()) {
+      throw TypedSql.refusal(
+          "storing '" + text + "' in a column of this type", "it to a TEXT column");
+    }
+    return value;
   }
 
   /** The part that its double lacks, which orders the numbers that share that double. */
@@ -177,11 +209,6 @@ public final class Functions {
     return number(fitted);
   }
 
-  /** A result becomes a double, unless that would cost it its cents. */
-  private static Object result(BigDecimal exact) {
-    return exact.precision() - exact.scale() > 12 ? number(exact) : nearest(exact);
-  }
-
   private static Object number(BigDecimal exact) {
     Object number = nearest(exact);
     if (decimal(number).compareTo(exact) != 0) {
@@ -208,7 +235,7 @@ public final class Functions {
     return exact.precision() <= DIGITS ? written : nearest(exact).toString();
   }
 
-  private static SqlException tooLong() {
+  static SqlException tooLong() {
     return TypedSql.refusal(
         "a NUMERIC of more than 15 digits",
         "round(x, 2) for fewer, CAST(x AS REAL) for its operands, or a TEXT column to keep all");
@@ -253,7 +280,7 @@ public final class Functions {
     }
   }
 
-  private static SqlException failure(String message) {
+  static SqlException failure(String message) {
     return new SqlException(SqlException.Reason.SQL, message);
   }
 }

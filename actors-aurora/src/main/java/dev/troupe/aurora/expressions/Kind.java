@@ -13,9 +13,13 @@ enum Kind {
   FRACTION,
   OTHER,
   TEXT,
+  /** A checked column, whose texts are in lower case. */
+  UUID,
+  /** A checked column, which has no texts. */
+  BYTEA,
   /**
-   * A column of SQLite's own CREATE TABLE AS, whose original may have been a date or a numeric, or
-   * an INTERVAL or MONEY. Only its numbers can be calculated with.
+   * A column of SQLite's own CREATE TABLE AS, whose original may have been a date or a numeric.
+   * Only its numbers can be calculated with.
    */
   COPIED,
   NUMERIC,
@@ -23,10 +27,17 @@ enum Kind {
   TIME,
   DATE,
   TIMESTAMP,
-  TIMESTAMPTZ;
+  TIMESTAMPTZ,
+  /** Any other type of PostgreSQL, such as INTERVAL. Its values are only passed on. */
+  FOREIGN;
 
   boolean isTemporal() {
-    return compareTo(TIME) >= 0;
+    return compareTo(TIME) >= 0 && this != FOREIGN;
+  }
+
+  /** Whether only a column with its constraint has this kind. */
+  boolean isChecked() {
+    return this == UUID || this == BYTEA;
   }
 
   boolean isNumber() {
@@ -35,7 +46,7 @@ enum Kind {
 
   /** Whether only the listed operations take it. */
   boolean isGuarded() {
-    return this == NUMERIC || isTemporal();
+    return this == NUMERIC || this == FOREIGN || isTemporal();
   }
 
   static Kind widest(List<Term> terms) {

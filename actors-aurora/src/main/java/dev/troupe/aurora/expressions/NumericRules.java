@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 record NumericRules(Source in) {
   private static final Pattern LITERAL =
-      Pattern.compile("-?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?");
+      Pattern.compile("-?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,3})?");
 
   static Term literal(String text, Term place) {
     if (!LITERAL.matcher(text).matches()) {
@@ -27,7 +27,10 @@ record NumericRules(Source in) {
     if (text.chars().allMatch(Character::isDigit) && value.toBigInteger().bitLength() < Long.SIZE) {
       return place.as(Kind.INTEGER);
     }
-    return place.as(Type.of(Kind.FRACTION, Math.max(0, value.scale()))).withExact("'" + text + "'");
+    Type type = Type.of(Kind.FRACTION, Math.max(0, value.scale()));
+    boolean isLong =
+        value.stripTrailingZeros().precision() > Functions.DIGITS || Math.abs(value.scale()) > 99;
+    return place.as(isLong ? type.from(Origin.LONG) : type).withExact("'" + text + "'");
   }
 
   Term calculate(String name, List<Term> all, Term whole) {
@@ -37,9 +40,12 @@ record NumericRules(Source in) {
         && name.matches("%|MOD")
         && all.stream().anyMatch(it -> it.kind() == Kind.NUMERIC)) {
       throw Operations.refusal(name, Kind.NUMERIC);
+    } else if (name.matches("/|AVG") && all.get(0).type().origin() == Origin.MONEY) {
+      throw TypedSql.refusal("dividing MONEY", "round(CAST(x AS NUMERIC) / y, 2)");
     } else if (!declared
         && kind != Kind.FRACTION
         && !(kind == Kind.INTEGER && name.equals("AVG"))) {
+      all.forEach(it -> approximate(it, "REAL"));
       boolean open = all.stream().anyMatch(it -> it.scale() != 0);
       return whole.as(
           traced(Type.of(kind.isNumber() ? kind : Kind.OTHER, open ? Type.OPEN : 0), all));
@@ -84,7 +90,12 @@ record NumericRules(Source in) {
   void compareDigits(String operator, List<Term> all) {
     boolean quotients =
         !operator.matches(".*IN|CASE") && all.stream().noneMatch(it -> rest(it).isEmpty());
+    boolean alone =
+        all.stream().filter(it -> it.exact().length() > Functions.DIGITS + 2).count() == 1;
     for (Term it : all) {
+      if (alone) {
+        approximate(it, "NEAREST");
+      }
       if (quotients) {
         in.replace(it, "(" + in.text(it) + ", " + rest(it) + ")");
       } else if (operator.matches("==?|<>|!=|.*IN") && it.exact().startsWith("'")) {
@@ -124,6 +135,9 @@ record NumericRules(Source in) {
 
   private String exact(Term it) {
     return isCut(it)
+            || ((it.kind() == Kind.UNKNOWN || it.type().origin() == Origin.PARAMETER)
+                && it.exact().isEmpty()
+                && !in.text(it).startsWith("'"))
         ? Functions.call("DIGITS", in.text(it), 0)
         : it.exact().isEmpty() ? in.text(it) : it.exact();
   }
@@ -146,6 +160,16 @@ record NumericRules(Source in) {
     }
     return in.replace(
         it, Functions.call(it.scale() == Type.ENDLESS ? "NEAREST" : "NUMBER", exact(it), 0));
+  }
+
+  /** Lets a number pass that has more digits than a double, where these do not count. */
+  void approximate(Term it, String operation) {
+    String strict = Functions.SCALAR + "('NUMBER'";
+    if (it.first() >= 0
+        && !it.exact().isEmpty()
+        && in.text(it).matches("(?is)([( ]|CAST)*" + Pattern.quote(strict) + ".*")) {
+      in.replace(it, in.text(it).replaceFirst("'NUMBER'", "'" + operation + "'"));
+    }
   }
 
   /** The operation in plain SQLite. */
@@ -175,6 +199,16 @@ record NumericRules(Source in) {
           "in the schema, comparing a quotient", "round(x / y, 6), or CAST(x AS REAL) / y");
     }
     all.forEach(this::toNumeric);
+    if (all.stream().anyMatch(it -> it.type().origin() == Origin.MONEY)) {
+      all.forEach(this::requireNumber);
+    }
+  }
+
+  void requireNumber(Term money) {
+    if (!in.inSchema) {
+      in.replace(
+          money, Functions.call("STORED_NUMBER", Functions.call("READ", in.text(money), 0), 0));
+    }
   }
 
   private void toNumeric(Term it) {
@@ -195,12 +229,18 @@ record NumericRules(Source in) {
     Kind kind = Kind.widest(all);
     for (Term it : all) {
       if (kind == Kind.NUMERIC) {
-        toNumeric(it);
+        keepDigits(it);
       } else if (kind == Kind.REAL && it.kind() == Kind.NUMERIC) {
+        approximate(it, "REAL");
         in.replace(it, "CAST(" + in.text(it) + " AS REAL)");
       }
     }
     Type type = Type.of(kind, kind == Kind.REAL ? Type.OPEN : scale("", all));
+    for (Term it : all) {
+      if (it.type().origin() == Origin.MONEY || it.type().origin() == Origin.LONG) {
+        return type.from(it.type().origin());
+      }
+    }
     boolean same =
         all.stream()
             .allMatch(it -> it.scale() == type.scale() && it.type().origin() != Origin.CHOICE);
@@ -240,20 +280,58 @@ record NumericRules(Source in) {
       settle(value.as(Kind.REAL));
       return whole;
     }
-    toNumeric(value);
+    boolean isText =
+        value.kind() == Kind.TEXT
+            || value.kind() == Kind.UNKNOWN
+            || value.type().origin() == Origin.MONEY
+            || value.type().origin() == Origin.PARAMETER;
+    if (isText && !in.inSchema) {
+      return whole.withExact(settle(value.withExact(exact(value.as(Kind.UNKNOWN)))).exact());
+    }
+    keepDigits(value);
     return whole
-        .as(Type.of(Kind.NUMERIC, value.scale()).from(value.type().origin()))
+        .as(
+            Type.of(Kind.NUMERIC, value.scale())
+                .from(isText ? Origin.OTHER : value.type().origin()))
         .withExact(value.exact());
+  }
+
+  /** Makes a numeric of a literal or a parameter, and fails if a double lacks any of its digits. */
+  private void keepDigits(Term it) {
+    String text = it.first() < 0 ? "" : TokenEditor.unquoted(in.text(it));
+    boolean isLiteral = LITERAL.matcher(text).matches();
+    if (isLiteral && (in.inSchema || new BigDecimal(text).precision() <= Functions.DIGITS)) {
+      Functions.apply("NUMBER", text, 0L);
+    } else if (it.first() >= 0 && !in.inSchema && (isLiteral || it.kind() == Kind.UNKNOWN)) {
+      in.replace(it, Functions.call(isLiteral ? "NUMBER" : "WHOLLY", exact(it), 0));
+      return;
+    }
+    toNumeric(it);
   }
 
   void store(Term value, Type column) {
     boolean numeric = value.kind() == Kind.NUMERIC;
-    if (column.kind() == Kind.NUMERIC && column.scale() >= 0) {
+    if (column.kind() == Kind.NUMERIC
+        && value.type().origin() == Origin.LONG
+        && value.exact().isEmpty()) {
+      throw Functions.tooLong();
+    } else if (column.kind() == Kind.NUMERIC && column.scale() >= 0) {
       fit(value, column.precision(), column.scale());
-    } else if (column.kind() == Kind.NUMERIC && value.kind() == Kind.FRACTION) {
-      toNumeric(value);
     } else if (column.kind() == Kind.NUMERIC && value.kind() == Kind.REAL && !in.inSchema) {
       in.replace(value, Functions.call("READ", in.text(value), 0));
+    } else if (column.kind() == Kind.NUMERIC) {
+      boolean mayBeLong =
+          value.scale() == Type.ENDLESS
+              || value.kind() == Kind.TEXT
+              || value.kind() == Kind.OTHER
+              || value.type().origin() == Origin.PARAMETER;
+      if (mayBeLong && !in.inSchema) {
+        in.replace(value, Functions.call("WHOLLY", exact(value), 0));
+      } else {
+        keepDigits(value);
+      }
+    } else if (column.kind() == Kind.REAL) {
+      approximate(value, "REAL");
     } else if (numeric && column.kind() == Kind.INTEGER && value.scale() != 0) {
       fit(value, 19, 0);
     } else if (column.kind() == Kind.INTEGER && value.type().origin() == Origin.NUMERIC) {
@@ -279,7 +357,9 @@ record NumericRules(Source in) {
         return;
       }
     }
-    if (!in.inSchema) {
+    if (in.inSchema && LITERAL.matcher(text).matches()) {
+      in.replace(value, "" + Functions.apply("FIT", text, precision + " " + scale));
+    } else if (!in.inSchema) {
       in.replace(value, Functions.call("FIT", exact(value), "'" + precision + " " + scale + "'"));
     } else if (value.scale() < 0 || value.scale() > scale || value.kind() == Kind.FRACTION) {
       in.replace(value, rounded(value, scale));

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The list of all operations that take a date, a time or a numeric. Any other is refused. */
+/**
+ * The list of all operations that take a date, a time, a numeric or a foreign type. Any other is
+ * refused.
+ */
 final class Operations {
   final TimeRules times;
   private final NumericRules numbers;
@@ -40,9 +43,9 @@ final class Operations {
           "CEILING",
           "SUM",
           "AVG" ->
-          numbers.calculate(name, without(Kind::isTemporal, name, all), whole);
+          numbers.calculate(name, without(Operations::isNoNumber, name, all), whole);
       case "TOTAL", "SIN", "COS", "TAN", "ASIN", "ACOS", "ATAN", "ATAN2", "RADIANS", "DEGREES" -> {
-        without(Kind::isTemporal, name, all);
+        without(Operations::isNoNumber, name, all);
         yield whole.as(Kind.REAL);
       }
       case "AND", "OR", "NOT" -> {
@@ -81,26 +84,22 @@ final class Operations {
         yield whole.as(Kind.TEXT);
       }
       case "COUNT", "EXISTS" -> whole.as(Kind.INTEGER);
-      case "DATE", "TIME" -> {
-        if (name.equals("DATE") && !all.isEmpty()) {
-          times.toDay(all);
-        } else if (all.size() == 1) {
-          times.dropZone(all.get(0), Kind.valueOf(name));
-        }
-        yield whole.as(Type.of(Kind.valueOf(name)).from(Origin.FUNCTION));
-      }
+      case "DATE", "TIME", "DATETIME" -> whole.as(times.function(name, all, whole));
       // The rest are SQLite's own, and the forms that refusals name.
-
-      case "DATETIME" -> whole.as(Type.of(Kind.TIMESTAMPTZ).from(Origin.FUNCTION));
       case "JULIANDAY" -> whole.as(Kind.REAL);
       case "UNIXEPOCH" -> whole.as(Type.of(Kind.INTEGER, all.size() == 1 ? 0 : 3));
       case "STRFTIME", "TIMEDIFF", "PRINTF", "QUOTE", "TYPEOF", "HEX", "GROUP_CONCAT" ->
           whole.as(Kind.TEXT);
       default -> {
-        without(it -> it.isGuarded() && !name.startsWith("JSON"), name, all);
+        boolean ofJson = name.matches("JSON.*|->>?");
+        without(it -> it.isGuarded() && !ofJson, name, all);
         yield name.matches("SQRT|POW|POWER|EXP|LN|LOG\\d*") ? whole.as(Kind.REAL) : whole;
       }
     };
+  }
+
+  private static boolean isNoNumber(Kind kind) {
+    return kind.isTemporal() || kind == Kind.FOREIGN;
   }
 
   private static List<Term> without(Predicate<Kind> refused, String name, List<Term> all) {
@@ -114,8 +113,9 @@ final class Operations {
 
   static SqlException refusal(String operation, Kind kind) {
     return TypedSql.refusal(
-        operation + " with a " + kind,
+        operation + " with a " + (kind == Kind.FOREIGN ? "type that SQLite lacks" : kind),
         switch (kind) {
+          case FOREIGN -> "CAST(x AS TEXT) for its text, or move it to a column of another type";
           case DATE ->
               "date(x, '+7 days') or date(x, n || ' days') for another day, julianday(x) - julianday(y) for the days between, or strftime('%Y', x) for a part";
           case TIME ->
@@ -128,13 +128,19 @@ final class Operations {
   }
 
   void truth(Term condition) {
-    without(Kind::isTemporal, "a condition", List.of(condition));
+    without(Operations::isNoNumber, "a condition", List.of(condition));
   }
 
   private void text(String operation, Term it) {
-    if (it.kind() == Kind.NUMERIC ? !numbers.print(it) : TimeRules.hasSpellings(it.type())) {
+    if (it.kind() == Kind.NUMERIC ? !numbers.print(it) : !isPrinted(it)) {
       throw refusal(operation, it.kind());
     }
+  }
+
+  /** Whether its text is the one that PostgreSQL or a function of SQLite gives it. */
+  private static boolean isPrinted(Term it) {
+    return it.kind() != Kind.FOREIGN
+        && (it.type().isOfSqlite() || (it.kind() != Kind.TIMESTAMPTZ && !it.type().hasSpellings()));
   }
 
   /** Compares the first operand with each other one. */
@@ -148,22 +154,43 @@ final class Operations {
               .map(it -> it.values().get(index))
               .filter(it -> it.kind() != Kind.NULL)
               .toList();
-      if (sides.size() > 1 && Kind.widest(sides).isTemporal()) {
-        times.compare(operator, sides, width == 1 && sides.size() == all.size() ? whole : null);
-      } else if (sides.size() > 1 && Kind.widest(sides) == Kind.NUMERIC) {
+      Kind kind = sides.size() > 1 ? Kind.widest(sides) : Kind.NULL;
+      boolean byValue = sides.stream().noneMatch(Term::isAsText);
+      boolean isWhole = sides.size() == all.size();
+      if (kind == Kind.NUMERIC) {
         numbers.compare(sides);
-        if (width == 1 && sides.size() == all.size()) {
+        if (width == 1 && isWhole) {
           numbers.compareDigits(operator, sides);
         }
+      } else if (kind == Kind.REAL) {
+        sides.forEach(it -> numbers.approximate(sorted(it), "REAL"));
+      } else if (kind == Kind.FOREIGN
+          && sides.stream().noneMatch(it -> it.kind() == kind && it.isAsText())) {
+        throw refusal("a comparison", kind);
+      } else if (byValue && kind.isTemporal()) {
+        times.compare(operator, sides, i == 0 && isWhole ? whole : null);
+      } else if (byValue && kind.isChecked()) {
+        sides.forEach(it -> read(kind, it));
+      } else if (byValue && sides.stream().anyMatch(it -> it.type().origin() == Origin.ZONED)) {
+        List<Term> moments =
+            sides.stream()
+                .map(
+                    it ->
+                        it.type().origin() == Origin.ZONED
+                            ? it.as(Type.of(Kind.TIMESTAMPTZ).from(Origin.ZONED))
+                            : it)
+                .toList();
+        times.compare(operator, moments, i == 0 && isWhole ? whole : null);
       }
     }
     return whole.as(Kind.INTEGER);
   }
 
-  /** Joins two columns by USING, which takes no collation, and may give either's value. */
+  /** Joins two columns by USING, which takes no conversion, and may give either's value. */
   void merge(List<Term> sides) {
     for (Term it : sides) {
-      if (TimeRules.hasSpellings(it.type())
+      if (it.type().hasSpellings()
+          || it.kind() == Kind.FOREIGN
           || (it.kind().isGuarded() && sides.get(0).kind() != sides.get(sides.size() - 1).kind())) {
         throw TypedSql.refusal("USING or NATURAL with a " + it.kind(), "ON a.x = b.x");
       }
@@ -189,8 +216,45 @@ final class Operations {
 
   Term distinct(Term value) {
     group(value);
-    times.sort(value, false);
-    return value.withExact("");
+    return sorted(value).withExact("");
+  }
+
+  /** The texts of one of SQLite's functions are in order among themselves. */
+  boolean needsSorting(Term it) {
+    Type type = it.type();
+    return !it.isAsText()
+        && ((type.hasSpellings() && !type.isOfSqlite())
+            || type.kind() == Kind.FOREIGN
+            || type.origin() == Origin.MONEY);
+  }
+
+  /** The value whose order in SQLite is this one's in PostgreSQL. */
+  Term sorted(Term it) {
+    if (!needsSorting(it)) {
+      return it;
+    } else if (it.kind() == Kind.FOREIGN) {
+      throw refusal("sorting or grouping", it.kind());
+    } else if (it.type().origin() == Origin.MONEY) {
+      numbers.requireNumber(it);
+      return it.as(Kind.NUMERIC);
+    }
+    return times.convert.exact(it);
+  }
+
+  /** Makes a UUID or bytes of a text. */
+  private void read(Kind kind, Term it) {
+    if (it.kind() == kind || it.kind() == Kind.NULL || it.first() < 0) {
+      return;
+    } else if (kind == Kind.BYTEA) {
+      String text = in.text(it);
+      in.replace(
+          it,
+          text.matches("'\\\\x\\p{XDigit}*'")
+              ? "x'" + text.substring(3)
+              : "(CAST(" + text + " AS BLOB))");
+    } else if (!in.inSchema || times.convert.isLiteral(it)) {
+      times.convert.call(it, "UUID", "");
+    }
   }
 
   /** Converts the values to the type that includes them all. */
@@ -199,12 +263,16 @@ final class Operations {
     if (values.size() < 2) {
       return values.isEmpty() ? Type.of(Kind.NULL) : values.get(0).type();
     }
-    return Kind.widest(values).isTemporal() ? times.common(values) : numbers.common(values);
+    Kind kind = Kind.widest(values);
+    if (kind.isChecked()) {
+      values.forEach(it -> read(kind, it));
+    }
+    return kind.isTemporal() ? times.common(values) : numbers.common(values);
   }
 
   /** An expression that has one of these values. */
   Term choose(List<Term> all, Term whole) {
-    return numbers.withDigitsOf(all, whole.as(common(all))).withCollation(TimeRules.named(all));
+    return numbers.withDigitsOf(all, whole.as(common(all)));
   }
 
   private Term chooseByConditions(List<Term> all, Term whole) {
@@ -220,25 +288,40 @@ final class Operations {
   }
 
   private Term chooseByComparison(String name, List<Term> all, Term whole) {
-    Type type = common(all);
+    Term first = all.get(0);
+    if (name.equals("NULLIF")
+        && all.size() == 2
+        && first.kind().isTemporal()
+        && all.get(1).kind().isTemporal()
+        && first.kind() != all.get(1).kind()) {
+      String own = in.text(first);
+      times.compare(name, all, null);
+      return in.replace(
+          whole.as(first.type()),
+          "iif(%s = %s, NULL, %s)".formatted(in.text(first), in.text(all.get(1)), own));
+    }
+    Type type = common(all.stream().map(this::sorted).toList());
     if (Kind.widest(all) == Kind.NUMERIC) {
       numbers.compare(all);
     }
-    times.sort(all.get(0).as(type).withCollation(TimeRules.named(all)), false);
-    boolean keepsType =
-        name.equals("NULLIF") && all.get(0).kind().isTemporal() && all.get(0).kind() != type.kind();
-    return whole.as(keepsType ? Type.of(all.get(0).kind()) : type);
+    return whole.as(type);
   }
 
   Term cast(Term value, String declaration, Term whole) {
     Type type = Type.requested(declaration.replace(Declarations.AS_TEXT, ""));
-    if (type.kind().isTemporal() && declaration.endsWith(Declarations.AS_TEXT)) {
-      return in.replace(whole.as(type), in.text(value));
+    if (declaration.equals(Declarations.ZONED)) {
+      return in.replace(whole.as(Type.of(Kind.UNKNOWN).from(Origin.ZONED)), in.text(value));
+    } else if (type.kind().isTemporal() && declaration.endsWith(Declarations.AS_TEXT)) {
+      times.convert.to(type.kind(), value);
+      return in.replace(whole.as(type.kind()), in.text(value));
     } else if (type.kind() == Kind.TEXT) {
       if (!hasText(value)) {
         throw refusal("CAST AS TEXT", value.kind());
       }
-    } else if (value.kind().isTemporal()
+      return whole.as(type).asText();
+    } else if (type.kind() == Kind.FOREIGN || type.origin() == Origin.MONEY) {
+      ColumnTypes.requireListed(declaration);
+    } else if (isNoNumber(value.kind())
         || type.kind().isTemporal()
         || (value.kind() == Kind.NUMERIC && !type.kind().isNumber())) {
       throw refusal(
@@ -253,20 +336,26 @@ final class Operations {
 
   /** A value as it was stored or sent has that text. A calculated one needs PostgreSQL's. */
   private boolean hasText(Term value) {
-    if (value.kind() == Kind.NUMERIC
-        ? numbers.print(value)
-        : !TimeRules.hasSpellings(value.type())) {
+    if (value.kind() == Kind.NUMERIC ? numbers.print(value) : isPrinted(value)) {
       return true;
     }
     return in.inSchema
         || value.type().isStored()
-        || in.text(value).matches("\\?\\d+( +COLLATE \\w+)?");
+        || value.kind() == Kind.FOREIGN
+        || in.text(value).matches("\\?\\d+");
   }
 
   void store(Term value, Type column) {
-    if (value.kind().isTemporal() || column.kind().isTemporal()) {
-      times.store(value, column.kind());
-      times.round(value, column);
+    if (value.kind() == Kind.FOREIGN
+        && column.kind() != Kind.FOREIGN
+        && column.kind() != Kind.TEXT) {
+      throw refusal("filling a column", Kind.FOREIGN);
+    } else if (value.kind().isTemporal() || column.kind().isTemporal()) {
+      times.store(value, column);
+    } else if (column.kind().isChecked()) {
+      read(column.kind(), value);
+    } else if (column.kind() == Kind.FOREIGN && !in.inSchema) {
+      times.convert.call(value, "KEPT", "");
     } else if (value.kind() != Kind.NULL) {
       numbers.store(value, column);
     }

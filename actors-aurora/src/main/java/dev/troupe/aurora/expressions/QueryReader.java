@@ -85,13 +85,18 @@ final class QueryReader {
   private List<Column> combined(List<List<Column>> parts, boolean compared) {
     List<Column> results = new ArrayList<>();
     parts.forEach(it -> requireWidth(it, parts.get(0).size()));
+    boolean sorted = in.is("ORDER");
     for (Column column : parts.get(0)) {
-      List<Term> values = parts.stream().map(it -> it.get(results.size()).value()).toList();
+      List<Term> values =
+          parts.stream()
+              .map(it -> it.get(results.size()).value())
+              .map(
+                  it ->
+                      compared
+                          ? operations.distinct(it)
+                          : it.kind().isTemporal() && sorted ? operations.sorted(it) : it)
+              .toList();
       Type type = operations.common(values);
-      Term first = values.get(0); // Its collation counts, and that of a * has one already.
-      if (compared && (first.first() >= 0 || !TimeRules.hasSpellings(first.type()))) {
-        operations.distinct(first.as(type).withCollation(first.collation()));
-      }
       results.add(new Column(column.name(), Term.of(type)));
     }
     return results;
@@ -142,15 +147,16 @@ final class QueryReader {
     if (in.take("VALUES")) {
       return in.list(this::row);
     }
-    boolean followsPart = in.tokens.keyword(in.at - 1).matches("UNION|ALL|INTERSECT|EXCEPT");
+    boolean isPart =
+        in.tokens.keyword(in.at - 1).matches("UNION|ALL|INTERSECT|EXCEPT") || hasNextPart();
     in.expect("SELECT");
     in.take("ALL");
-    boolean distinct = in.take("DISTINCT") || (!followsPart && isCompared());
+    boolean distinct = in.take("DISTINCT");
     int start = in.at;
     skipToClause(CLAUSES);
     int keyword = in.at;
     in.at = start;
-    List<Column> results = afterFrom(() -> results(distinct));
+    List<Column> results = afterFrom(() -> results(distinct, isPart));
     scope.results = results;
     Term from = in.since(keyword);
     joinConditions();
@@ -167,15 +173,12 @@ final class QueryReader {
     return List.of(results);
   }
 
-  /** Whether a compound query is going to compare the rows of the SELECT that begins here. */
-  private boolean isCompared() {
+  private boolean hasNextPart() {
     int start = in.at;
-    do {
-      in.skipTo(COMPOUNDS);
-    } while (in.take(COMPOUNDS) && in.take("ALL"));
-    boolean compared = List.of(COMPOUNDS).contains(in.tokens.keyword(in.at - 1));
+    in.skipTo(COMPOUNDS);
+    boolean has = in.is(COMPOUNDS);
     in.at = start;
-    return compared;
+    return has;
   }
 
   List<Column> row() {
@@ -218,11 +221,11 @@ final class QueryReader {
     return in.tokens.text(in.at - 2).matches("\\d+");
   }
 
-  List<Column> results(boolean distinct) {
-    return in.list(() -> result(distinct)).stream().flatMap(List::stream).toList();
+  List<Column> results(boolean distinct, boolean isPart) {
+    return in.list(() -> result(distinct, isPart)).stream().flatMap(List::stream).toList();
   }
 
-  private List<Column> result(boolean distinct) {
+  private List<Column> result(boolean distinct, boolean isPart) {
     int first = in.at;
     boolean ofTable =
         in.tokens.text(first + 1).equals(".")
@@ -231,14 +234,35 @@ final class QueryReader {
     if (ofTable || in.is("*")) {
       String table = ofTable ? in.name() : "";
       in.at += ofTable ? 2 : 1;
-      List<Column> all = scope.all(table);
-      if (distinct && all.stream().anyMatch(it -> !operations.times.clause(it.value()).isEmpty())) {
-        in.replace(in.since(first), scope.spelledOut(table, operations.times::clause));
-      }
-      return all;
+      return distinct || isPart ? star(in.since(first), table, distinct) : scope.all(table);
     }
     Term value = expressions.expression();
-    return List.of(new Column(alias(nameOf(value)), distinct ? operations.distinct(value) : value));
+    String alias = alias("");
+    String name = alias.isEmpty() ? nameOf(value) : alias;
+    if (alias.isEmpty() && value.type().isStored() && value.kind().compareTo(Kind.UUID) >= 0) {
+      in.tokens.append(value.last(), "AS " + Scope.quoted(name)); // A conversion would rename it.
+    }
+    return List.of(new Column(name, distinct ? operations.distinct(value) : value));
+  }
+
+  /** The columns of a {@code *} whose rows may be compared. It is spelled out if any needs it. */
+  private List<Column> star(Term star, String table, boolean distinct) {
+    List<Column> all = new ArrayList<>();
+    List<String> texts = new ArrayList<>();
+    List<String> names = scope.spelledOut(table);
+    for (Column it : scope.all(table)) {
+      Source own = new Source(names.get(all.size()), in.declarations);
+      own.inSchema = in.inSchema;
+      Term value = new Term(it.value().type(), 0, own.tokens.size() - 1);
+      Term sorted =
+          distinct || value.kind().isTemporal() ? new Operations(own).sorted(value) : value;
+      all.add(new Column(it.name(), Term.of(sorted.type())));
+      texts.add(own.edited() + " AS " + Scope.quoted(it.name()));
+    }
+    if (!all.equals(scope.all(table))) {
+      in.replace(star, String.join(", ", texts));
+    }
+    return all;
   }
 
   /** A column keeps its name within parentheses and before a collation. */
@@ -355,7 +379,7 @@ final class QueryReader {
     } else if (place.last() == first) {
       unqualified.add(place);
     }
-    return tables.columns(name);
+    return tables.columns(name, in.declarations);
   }
 
   /** The columns of a table or a view that is written. */
@@ -363,7 +387,7 @@ final class QueryReader {
     Source scratch = new Source(Scope.quoted(name), in.declarations);
     return tables.view(name).isPresent()
         ? new QueryReader(scratch, tables).named(false)
-        : tables.columns(name);
+        : tables.columns(name, in.declarations);
   }
 
   /**

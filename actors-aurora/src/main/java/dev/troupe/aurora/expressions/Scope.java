@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The names that the expressions of one query can see. */
@@ -53,15 +51,13 @@ final class Scope {
         .toList();
   }
 
-  /** The SQL for those columns, each with a clause behind it. */
-  String spelledOut(String table, Function<Term, String> clause) {
+  /** The SQL that names each of those columns. */
+  List<String> spelledOut(String table) {
     return shown(table)
         .map(
             it ->
-                (it.table().isEmpty() ? "" : quoted(it.table()) + ".")
-                    + quoted(it.column().name())
-                    + clause.apply(it.column().value()))
-        .collect(Collectors.joining(", "));
+                (it.table().isEmpty() ? "" : quoted(it.table()) + ".") + quoted(it.column().name()))
+        .toList();
   }
 
   private Stream<Entry> shown(String table) {

@@ -1,57 +1,50 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.expressions.Type.Origin;
-import dev.troupe.aurora.types.TimeCollation;
 import java.time.ZoneId;
-import java.util.List;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Moves a TIMESTAMPTZ to the zone that the client has named, where PostgreSQL begins its days. */
-record SessionZone(Source in) {
-  /** The schema serves all sessions, so it stays in UTC. */
-  boolean applies() {
-    return in.declarations.hasOwnZone() && !in.inSchema;
-  }
+/** Reads the names that PostgreSQL takes for a session's time zone. */
+public final class SessionZone {
+  private static final Map<String, String> REGIONS =
+      ZoneId.getAvailableZoneIds().stream()
+          .collect(Collectors.toMap(it -> it.toUpperCase(Locale.ROOT), it -> it));
 
-  /** SQLite's datetime() keeps its own meaning. */
-  boolean appliesTo(Term it) {
-    return applies() && it.kind() == Kind.TIMESTAMPTZ && it.type().origin() != Origin.FUNCTION;
-  }
+  private static final Pattern OFFSET =
+      Pattern.compile(
+          "(GMT|UTC|INTERVAL)?([-+]?)(0?\\d|1[0-4])(?::([0-5]\\d))?(HOUR(TOMINUTE)?)?|Z|LOCAL|");
 
-  /** Whether an instant meets a date, or a client's time without a zone. */
-  boolean decides(List<Term> compared) {
-    String local = TimeCollation.TROUPE_TIME_LOCAL.name();
-    return compared.stream().anyMatch(this::appliesTo)
-        && compared.stream().anyMatch(it -> it.kind() == Kind.DATE || it.collation().equals(local));
-  }
+  private SessionZone() {}
 
-  /** A stored time without a zone stays as written, unless a day is sought and it is in UTC. */
-  void move(Term it, boolean forDay) {
-    boolean storedInUtc =
-        it.type().origin() == Origin.UTC_COLUMN
-            || in.declarations.storedZone() == TimeCollation.TROUPE_TIME_UTC;
-    boolean utc = !it.type().isStored() || (forDay && storedInUtc);
-    in.replace(it, Functions.call(utc ? "UTC_IN_ZONE" : "IN_ZONE", in.text(it), "'" + id() + "'"));
-  }
-
-  void toToday(Term it) {
-    if (applies()) {
-      move(in.replace(it, "CURRENT_TIMESTAMP"), true);
-      in.replace(it, Functions.call("DATE", in.text(it), 0));
+  /** A number and an interval count eastward, and any other offset westward, as in POSIX. */
+  public static Optional<ZoneId> of(String name) {
+    String upper = name.toUpperCase(Locale.ROOT);
+    Matcher offset = OFFSET.matcher(upper);
+    if (!offset.matches()) {
+      return Optional.ofNullable(REGIONS.get(upper)).map(ZoneId::of).map(ZoneId::normalized);
+    } else if (offset.group(3) == null) {
+      return Optional.of(ZoneOffset.UTC);
     }
+    String minutes = offset.group(4);
+    boolean eastward = offset.group(1) == null ? minutes == null : upper.startsWith("INTERVAL");
+    int sign = eastward == offset.group(2).equals("-") ? -1 : 1;
+    return Optional.of(
+        ZoneOffset.ofHoursMinutes(
+            sign * Integer.parseInt(offset.group(3)),
+            minutes == null ? 0 : sign * Integer.parseInt(minutes)));
   }
 
-  private String id() {
-    String name = in.declarations.zone();
-    if (name.matches("(GMT|UTC)[-+](\\d|(0\\d|1[0-4])(:[0-5]\\d)?)")) {
-      return (name.charAt(3) == '+' ? "-" : "+") + name.substring(4); // POSIX counts westward.
+  /** The name that {@link #of} and PostgreSQL's drivers read as this zone. */
+  public static String name(ZoneId zone) {
+    if (zone instanceof ZoneOffset offset) {
+      int west = -offset.getTotalSeconds();
+      return west == 0 ? "UTC" : "GMT" + ZoneOffset.ofTotalSeconds(west);
     }
-    return ZoneId.getAvailableZoneIds().stream()
-        .filter(name::equalsIgnoreCase)
-        .findAny()
-        .orElseThrow(
-            () ->
-                TypedSql.refusal(
-                    "a day in the zone " + name,
-                    "a zone such as Asia/Tokyo at login, or SET TIME ZONE 'UTC'"));
+    return zone.getId();
   }
 }

@@ -20,6 +20,9 @@ final class Source {
   /** Whether it is a view's, whose literals the port has not read. */
   boolean isView;
 
+  /** Whether it is a unique index's, which keeps its text. */
+  boolean isKey;
+
   private final String sql;
   private boolean changed;
 
@@ -119,6 +122,11 @@ final class Source {
       changed = true;
     }
     return term;
+  }
+
+  void append(int token, String text) {
+    tokens.append(token, text);
+    changed |= !text.isEmpty();
   }
 
   String edited() {

@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 final class Tables {
   private static final Pattern GUARDED =
       Pattern.compile(
-          "(?i)\\b((CURRENT_)?(DATE|TIME)(TZ|_TEXT)?|NUM|NUMERIC|DEC|DECIMAL|MONEY|INTERVAL)\\b|TIMESTAMP|DATETIME");
+          "(?i)((CURRENT_)?(DATE|TIME)(TZ|_TEXT)?|NUM|NUMERIC|DEC|DECIMAL|ZONED_TEXT|CREATE|ALTER)\\b|.*TIMESTAMP|DATETIME");
+  private static final Pattern TIME =
+      Pattern.compile("(?i)(?<!DEFAULT )'(\\d\\d(?:\\d\\d-|:)[-+:. TZ\\d]+)'");
   private static final Pattern UTC_NOW =
       Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
 
@@ -36,6 +38,8 @@ final class Tables {
   private final Map<String, String> views = new HashMap<>();
   private final Map<String, String> definitions = new HashMap<>();
   private final Map<String, Boolean> guarded = new HashMap<>();
+  private final Map<String, List<List<String>>> keys = new HashMap<>();
+  private final Map<String, List<String>> times = new HashMap<>();
   private final Map<String, List<Column>> columns = new HashMap<>();
 
   Tables(Inference.Database database) {
@@ -49,23 +53,57 @@ final class Tables {
     }
   }
 
-  private static String upper(Object name) {
+  static String upper(Object name) {
     return name.toString().toUpperCase(Locale.ROOT);
   }
 
-  /** False only if neither the text nor a table that it names has a date, a time or a numeric. */
+  /** False only if neither the text nor a table that it names has a type with rules of its own. */
   boolean mayGiveGuardedTypes(String sql) {
     for (Tokens in = new Tokens(sql); !in.atEnd(); in.next()) {
       String name = upper(TokenEditor.unquoted(in.token()));
       if (views.containsKey(name)
           || GUARDED.matcher(name).lookingAt()
-          || (definitions.containsKey(name)
-              && guarded.computeIfAbsent(
-                  name, it -> GUARDED.matcher(definitions.get(it)).find()))) {
+          || (definitions.containsKey(name) && guarded.computeIfAbsent(name, this::isGuarded))) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean isGuarded(String table) {
+    return definitions.get(table).startsWith("CREATE TABLE")
+        && columns(table).stream()
+            .anyMatch(
+                it ->
+                    it.value().kind().compareTo(Kind.UUID) >= 0 && it.value().kind() != Kind.REAL);
+  }
+
+  /** The columns of each unique index, in upper case. */
+  List<List<String>> uniqueKeys(String table) {
+    return keys.computeIfAbsent(table, this::readKeys);
+  }
+
+  /** The times that the table's checks, indexes and triggers have as texts. */
+  List<String> soughtTimes(String table) {
+    return times.computeIfAbsent(table, this::readTimes);
+  }
+
+  private List<String> readTimes(String table) {
+    return database.rows("SELECT sql FROM sqlite_schema WHERE upper(tbl_name) = ?", table).stream()
+        .flatMap(row -> TIME.matcher(String.valueOf(row.get(0))).results())
+        .map(it -> it.group(1))
+        .toList();
+  }
+
+  private List<List<String>> readKeys(String table) {
+    return database
+        .rows(
+            "SELECT (SELECT group_concat(name, char(1)) FROM pragma_index_info(i.name))"
+                + " FROM pragma_index_list(?) i WHERE \"unique\"",
+            spellings.getOrDefault(table, table))
+        .stream()
+        .map(it -> List.of(upper(String.valueOf(it.get(0))).split("\1", -1)))
+        .toList();
   }
 
   /** The columns of a query, with the distinct names that a table would give them. */
@@ -86,6 +124,25 @@ final class Tables {
     return columns.computeIfAbsent(table, this::read);
   }
 
+  /** The same as a session sees them. */
+  List<Column> columns(String table, Declarations session) {
+    return session.storedZone() == Declarations.StoredZone.UTC
+        ? columns(table).stream()
+            .map(
+                it ->
+                    new Column(
+                        it.name(), Term.of(inUtc(it.value().type())), it.hidden(), it.generated()))
+            .toList()
+        : columns(table);
+  }
+
+  private static Type inUtc(Type it) {
+    Kind kind = it.kind() == Kind.TIMESTAMP ? Kind.TIMESTAMPTZ : it.kind();
+    return it.origin() == Origin.UNCHECKED_COLUMN && (kind != it.kind() || kind == Kind.TEXT)
+        ? Type.of(kind, it.scale()).from(Origin.UTC_COLUMN)
+        : it;
+  }
+
   private List<Column> read(String table) {
     List<List<Object>> rows =
         database.rows(
@@ -94,16 +151,24 @@ final class Tables {
     if (rows.isEmpty()) {
       throw new Source.Unreadable(table);
     }
-    return rows.stream().map(Tables::column).toList();
+    TokenEditor definition = new TokenEditor(definitions.getOrDefault(table, ""));
+    return rows.stream().map(row -> column(definition, row)).toList();
   }
 
-  private static Column column(List<Object> row) {
-    boolean utc = UTC_NOW.matcher(String.valueOf(row.get(2))).matches();
+  private static Column column(TokenEditor table, List<Object> row) {
     String declaration = (String) row.get(1);
-    boolean zoned = declaration.matches("(?is)TIMETZ.*|TIME\\b.*WITH\\s.*");
-    Type type =
-        Type.declared(declaration)
-            .from(zoned ? Origin.ZONED_COLUMN : utc ? Origin.UTC_COLUMN : Origin.COLUMN);
+    Type type = Type.declared(declaration);
+    if (type.kind().isChecked() || type.kind().isTemporal()) {
+      boolean checked = ColumnTypes.isChecked(table, (String) row.get(0), declaration);
+      type =
+          checked
+              ? type.from(Origin.COLUMN)
+              : (type.kind().isChecked() ? Type.of(Kind.OTHER) : type)
+                  .from(Origin.UNCHECKED_COLUMN);
+    } else if (type.origin() != Origin.MONEY) {
+      type = type.from(Origin.UNCHECKED_COLUMN);
+    }
+    type = UTC_NOW.matcher(String.valueOf(row.get(2))).matches() ? inUtc(type) : type;
     long hidden = (Long) row.get(3);
     return new Column((String) row.get(0), Term.of(type), hidden == 1, hidden > 1);
   }

@@ -7,12 +7,12 @@ import java.util.List;
  *
  * @param first negative for a column that has no text of its own, as one of {@code *}
  * @param exact the SQL for all digits of a calculated number, as text; else empty
- * @param collation the one that the statement names for it; else empty
+ * @param isAsText whether the statement asks for its text, by a CAST or a collation
  * @param parts the values of a row; else empty
  */
-record Term(Type type, int first, int last, String exact, String collation, List<Term> parts) {
+record Term(Type type, int first, int last, String exact, boolean isAsText, List<Term> parts) {
   Term(Type type, int first, int last) {
-    this(type, first, last, "", "", List.of());
+    this(type, first, last, "", false, List.of());
   }
 
   static Term of(Type type) {
@@ -36,15 +36,15 @@ record Term(Type type, int first, int last, String exact, String collation, List
   }
 
   Term at(Term place) {
-    return new Term(type, place.first, place.last, exact, collation, parts);
+    return new Term(type, place.first, place.last, exact, isAsText, parts);
   }
 
   Term withExact(String sql) {
-    return new Term(type, first, last, sql, collation, parts);
+    return new Term(type, first, last, sql, isAsText, parts);
   }
 
-  Term withCollation(String name) {
-    return new Term(type, first, last, exact, name, parts);
+  Term asText() {
+    return new Term(type, first, last, exact, true, parts);
   }
 
   List<Term> values() {

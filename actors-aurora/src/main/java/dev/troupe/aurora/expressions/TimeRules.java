@@ -1,234 +1,167 @@
 package dev.troupe.aurora.expressions;
 
+import dev.troupe.aurora.expressions.Declarations.StoredZone;
 import dev.troupe.aurora.expressions.Type.Origin;
-import dev.troupe.aurora.tokens.TokenEditor;
-import dev.troupe.aurora.types.TimeCollation;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-/** Makes SQLite compare times by their value, and keeps hours out of dates. */
+/** Chooses the type in which times are compared and stored. Their texts then sort as they do. */
 final class TimeRules {
-  /** The seconds of a time in plain SQLite, whose functions would drop the microseconds. */
-  private static final String SECONDS =
-      "coalesce(unixepoch(%1$s) + iif(substr(CAST(%1$s AS TEXT), %2$s, 1) = '.', substr(CAST(%1$s AS TEXT), %2$s), 0), %1$s)";
-
-  /** The hours by which a range grows when its ends are in the session's zone. */
-  private static final int ZONE_MARGIN = 15;
-
-  final SessionZone zone;
+  final TimeConversions convert;
   private final Source in;
   private final Map<Integer, Boolean> isDayByParameter = new HashMap<>();
 
   TimeRules(Source in) {
     this.in = in;
-    zone = new SessionZone(in);
-  }
-
-  /** Whether one value of this type may be stored as several texts. */
-  static boolean hasSpellings(Type type) {
-    return type.kind().isTemporal() && type.kind() != Kind.DATE && type.origin() != Origin.FUNCTION;
-  }
-
-  /** The first collation that the statement names for these. */
-  static String named(List<Term> all) {
-    return all.stream().map(Term::collation).filter(it -> !it.isEmpty()).findFirst().orElse("");
-  }
-
-  /** With a collation of SQLite's, the client asks for the order of the texts. */
-  private static boolean isAsText(Term it) {
-    return !it.collation().isEmpty() && !it.collation().startsWith(TimeCollation.PREFIX);
-  }
-
-  /** The clause that sorts a value by its time; empty if it needs none. */
-  String clause(Term it) {
-    if (!hasSpellings(it.type()) || isAsText(it)) {
-      return "";
-    } else if (in.inSchema) {
-      throw TypedSql.refusal(
-          "in the schema, the order of a " + it.kind(),
-          "datetime(x) or time(x), or x COLLATE BINARY for the text's order");
-    }
-    return " COLLATE " + collation(List.of(it));
-  }
-
-  /** Lets a value sort by its time. If only its order counts, the schema can have its seconds. */
-  void sort(Term it, boolean onlyOrder) {
-    if (in.inSchema && onlyOrder && hasSpellings(it.type()) && !isAsText(it)) {
-      toSeconds(it, it.kind());
-    } else if (!clause(it).isEmpty()) {
-      in.replace(it, "(" + in.text(it) + ")" + clause(it));
-    }
-  }
-
-  private void toSeconds(Term it, Kind kind) {
-    String text = in.text(it);
-    if (text.matches("'[^']*'")) { // SQLite reads fewer zones than a client may write.
-      text = "'" + Functions.apply("UTC", TokenEditor.unquoted(text), 0L) + "'";
-    }
-    in.replace(it, SECONDS.formatted(text, kind == Kind.TIME ? 9 : 20));
-  }
-
-  private String collation(List<Term> all) {
-    Kind kind = Kind.widest(all);
-    String named = named(all);
-    if (kind == Kind.TIME) {
-      return TimeCollation.TROUPE_TIME_OF_DAY.name();
-    } else if (zone.decides(all)) {
-      return TimeCollation.TROUPE_TIME_LOCAL.name();
-    } else if (!named.isEmpty()
-        && !named.equals(TimeCollation.TROUPE_TIME_TEXT.name())
-        && (kind != Kind.TIMESTAMPTZ || in.declarations.hasOwnZone())) {
-      return named;
-    }
-    boolean utc =
-        kind == Kind.TIMESTAMPTZ
-            || all.stream().anyMatch(it -> it.type().origin() == Origin.UTC_COLUMN);
-    return (utc ? TimeCollation.TROUPE_TIME_UTC : in.declarations.storedZone()).name();
+    convert = new TimeConversions(in);
   }
 
   /** Compares the first with the others. The whole is null unless it may get a range. */
   void compare(String operator, List<Term> all, Term whole) {
+    List<Term> times = all.stream().filter(it -> it.kind().isTemporal()).toList();
+    long numbers = all.stream().filter(it -> it.kind().isNumber()).count();
+    if (numbers > 0 && (numbers == all.size() - times.size() || !operator.endsWith("IN"))) {
+      times.forEach(this::requireNumber);
+      return;
+    }
     Kind kind = widest(all);
-    Term left = all.get(0);
-    List<Term> others = all.stream().filter(it -> !it.kind().isTemporal()).toList();
-    long numbers = others.stream().filter(it -> it.kind().isNumber()).count();
-    if (all.stream().anyMatch(TimeRules::isAsText)) {
-      if (left.kind() == Kind.DATE
-          && operator.equals(">=")
-          && kind == Kind.TIMESTAMPTZ
-          && !in.inSchema) {
-        convert(all.get(1), Kind.DATE); // The port's range for a time must include its day.
-      } else if (zone.appliesTo(left) && operator.matches("[<>]=")) {
-        widen(all.get(1), operator.equals(">=") ? "EARLIEST" : "LATEST");
-      }
-    } else if (numbers > 0 && (numbers == others.size() || !operator.endsWith("IN"))) {
-      all.stream().filter(it -> it.kind().isTemporal()).forEach(this::requireNumber);
-    } else {
-      if (named(all).isEmpty() && all.stream().anyMatch(it -> it.kind() == Kind.DATE)) {
-        all.forEach(this::requireUtc);
-      }
-      Kind met = typeOfUntyped(operator, all);
-      // The port reads a value for a column itself, in each form that older rows may have.
-      List<Term> peers = left.kind().isTemporal() ? List.of(left) : all.subList(1, all.size());
-      boolean stored = peers.stream().allMatch(it -> it.kind() == met && it.type().isStored());
-      others.forEach(it -> read(it, met, stored && !in.isView && !in.inSchema && isSingle(it)));
-      if (differInSpelling(all, kind)) {
-        byTime(operator, all, whole);
-      }
-    }
-  }
-
-  /** The port's range for a time without a zone lies around that time in UTC. */
-  private void widen(Term bound, String end) {
-    String text = in.text(bound);
-    if (text.startsWith("coalesce(") && text.contains(TimeCollation.TROUPE_TIME_LOCAL.name())) {
-      in.replace(bound, Functions.call(end, text, 0));
-    }
-  }
-
-  /**
-   * PostgreSQL takes each pair of BETWEEN and CASE alone, but some of the values of IN together.
-   */
-  private static Kind typeOfUntyped(String operator, List<Term> all) {
-    Kind left = all.get(0).kind();
-    if (left.isTemporal() && !operator.endsWith("IN")) {
-      return left;
-    } else if (all.stream().anyMatch(it -> it.kind() == Kind.UNKNOWN)
-        && left != Kind.widest(all)
-        && all.stream().map(Term::kind).filter(Kind::isTemporal).distinct().count() > 1) {
-      throw TypedSql.refusal(
-          "a value without a type among times of several types", "it with ::date or ::timestamptz");
-    }
-    return Kind.widest(all);
-  }
-
-  /** Whether it is no more than a parameter, or a literal with a zone. */
-  private boolean isSingle(Term it) {
-    return it.first() < 0 || in.text(it).matches("[( ]*(\\?\\d+|'[^']{10,}[-+Z][\\d:]*')[) ]*");
-  }
-
-  /** A text that is declared so stays one. */
-  private static boolean differInSpelling(List<Term> all, Kind kind) {
-    return all.stream().noneMatch(it -> it.kind() == Kind.TEXT || it.kind() == Kind.OTHER)
-        && all.stream()
-            .anyMatch(
-                it -> hasSpellings(it.type()) || (it.kind().isTemporal() && it.kind() != kind));
-  }
-
-  private void byTime(String operator, List<Term> all, Term whole) {
-    Term left = all.get(0);
-    if (in.inSchema) {
-      // The schema seeks an equal literal by its text, for which the port keeps that text.
-      if (operator.matches("[<>]=?|.*BETWEEN")
-          || all.stream().allMatch(it -> it.kind().isTemporal())) {
-        all.forEach(it -> toSeconds(it, Kind.widest(all)));
-      }
+    boolean hasText = all.stream().anyMatch(TimeRules::isText);
+    boolean ofSqlite = times.stream().allMatch(it -> it.type().isOfSqlite());
+    if (hasText && (in.inSchema || ofSqlite || kind.compareTo(Kind.TIMESTAMP) < 0)) {
+      return;
+    } else if (ofSqlite && kind == Kind.TIMESTAMPTZ && times.stream().allMatch(this::isCall)) {
+      all.stream()
+          .filter(it -> it.kind() == Kind.UNKNOWN)
+          .forEach(it -> convert.call(convert.call(it, "ISO", ""), "LOCAL", ZoneOffset.UTC));
       return;
     }
-    String collation = collation(all);
-    String range = whole == null || !named(all).isEmpty() ? "" : range(operator, all);
-    if (zone.decides(all)) {
-      boolean forDay = all.stream().anyMatch(it -> it.kind() == Kind.DATE);
-      all.stream().filter(it -> it.kind() == Kind.TIMESTAMPTZ).forEach(it -> zone.move(it, forDay));
+    Type met = typeOfUntyped(operator, all);
+    // In a zone without gaps the others can take a column's type, and it keeps its index.
+    boolean keepsColumn =
+        in.declarations.zone() instanceof ZoneOffset
+            && kind == Kind.TIMESTAMPTZ
+            && times.stream().anyMatch(it -> it.type().isStored())
+            && all.stream().allMatch(it -> !it.type().isStored() || it.kind() == Kind.TIMESTAMP);
+    boolean local =
+        in.inSchema
+            && times.stream().anyMatch(it -> it.kind() != Kind.TIMESTAMPTZ && it.type().isStored());
+    Kind target = keepsColumn || (local && kind == Kind.TIMESTAMPTZ) ? Kind.TIMESTAMP : kind;
+    List<String> columns = new ArrayList<>();
+    for (Term it : all) {
+      String before = it.first() < 0 ? "" : in.text(it);
+      if (it.kind() == Kind.UNKNOWN && target == Kind.DATE && met.isStored() && isSingle(it)) {
+        // The port has read it, in each form that a row may have.
+        requireOneType(convert.isLiteral(it) ? convert.call(it, "ISO", "") : it, Kind.DATE);
+      } else {
+        convert.to(target, read(it, met));
+      }
+      boolean converted = !before.isEmpty() && !before.equals(in.text(it));
+      if (converted && in.isKey) {
+        throw TypedSql.refusal(
+            "in a unique index, comparing " + before,
+            "a time as the rows have it, such as 2024-03-01 09:00:00+00:00, or compare datetime(x)");
+      }
+      columns.add(converted && it.type().isStored() && !before.contains("(") ? before : "");
     }
-    if (whole != null
-        && operator.endsWith("BETWEEN")
-        && left.kind() == Kind.TIMESTAMP
-        && Kind.widest(all) != left.kind()) {
-      in.replace(
-          whole,
-          "(%s%s(%s AND %s))"
-              .formatted(
-                  range,
-                  operator.replace("BETWEEN", ""),
-                  pair(left, ">=", all.get(1)),
-                  pair(left, "<=", all.get(2))));
-      return;
-    }
-    in.replace(left, "(" + in.text(left) + ") COLLATE " + collation);
+    String range = whole == null || in.inSchema ? "" : range(operator, all, columns);
     if (!range.isEmpty()) {
       in.replace(whole, "(" + range + in.text(whole) + ")");
     }
   }
 
-  /** One end of a BETWEEN whose ends read a time without a zone differently. */
-  private String pair(Term left, String sign, Term right) {
-    return "(%s) COLLATE %s %s (%s)"
-        .formatted(in.text(left), collation(List.of(left, right)), sign, in.text(right));
+  private static boolean isText(Term it) {
+    return it.kind() == Kind.TEXT || it.kind() == Kind.OTHER || it.kind() == Kind.COPIED;
   }
 
-  /** No index has our collations, so a column also gets the range of texts that holds the times. */
-  private String range(String operator, List<Term> all) {
+  /** The results of datetime() are all in UTC, and an index may have them. */
+  private boolean isCall(Term it) {
+    return it.kind() == Kind.TIMESTAMPTZ
+        && it.type().origin() != Origin.CLOCK
+        && !(it.first() >= 0 && in.text(it).contains("subsec"));
+  }
+
+  /**
+   * PostgreSQL takes each pair of BETWEEN and CASE alone, but some of the values of IN together.
+   */
+  private static Type typeOfUntyped(String operator, List<Term> all) {
     Term left = all.get(0);
-    Term right = all.get(1);
+    Kind widest = Kind.widest(all);
+    if (left.kind().isTemporal() && !operator.endsWith("IN")) {
+      return left.type();
+    } else if (all.stream().anyMatch(it -> it.kind() == Kind.UNKNOWN)
+        && left.kind() != widest
+        && all.stream().map(Term::kind).filter(Kind::isTemporal).distinct().count() > 1) {
+      throw TypedSql.refusal(
+          "a value without a type among times of several types", "it with ::date or ::timestamptz");
+    }
+    return all.stream().filter(it -> it.kind() == widest).findFirst().orElseThrow().type();
+  }
+
+  /** Whether it is no more than a parameter, or a literal with a zone. */
+  private boolean isSingle(Term it) {
+    return !in.isView
+        && !in.inSchema
+        && (it.first() < 0 || in.text(it).matches("[( ]*(\\?\\d+|'[^']{10,}[-+Z][\\d:]*')[) ]*"));
+  }
+
+  /** Makes a time in its one spelling of a value that meets this type. */
+  private Term read(Term it, Type met) {
+    boolean isLocal = it.kind() == Kind.TIMESTAMP && it.type().origin() == Origin.PARAMETER;
+    if (it.kind() == Kind.UNKNOWN) {
+      requireOneType(it, met.kind());
+      convert.call(it, "ISO", "");
+    } else if (isText(it)) {
+      StoredZone stored = in.declarations.storedZone();
+      if (stored == StoredZone.UTC || it.type().origin() == Origin.UTC_COLUMN) {
+        return convert.to(met.kind(), it, ZoneOffset.UTC);
+      }
+      boolean unsure = stored == StoredZone.CHECKED && in.declarations.hasOwnZone();
+      boolean needsZone = unsure && met.kind() == Kind.TIMESTAMPTZ;
+      return convert.to(met.kind(), needsZone ? convert.call(it, "ZONED", "") : it);
+    } else if (!isLocal || met.origin() != Origin.UTC_COLUMN) {
+      return it.type().hasSpellings() && it.kind() == Kind.TIMESTAMP
+          ? convert.exact(it)
+          : it.kind().isTemporal() ? it : it.as(met.kind());
+    }
+    return met.origin() == Origin.UTC_COLUMN
+        ? convert.to(met.kind(), it, ZoneOffset.UTC)
+        : convert.to(met.kind(), convert.asWritten(it, met));
+  }
+
+  /** The port cuts the hour from a parameter that it takes for a date. */
+  private void requireOneType(Term it, Kind kind) {
+    int parameter = in.tokens.parameter(it.first());
+    boolean day = kind == Kind.DATE;
+    if (parameter > 0 && isDayByParameter.computeIfAbsent(parameter, key -> day) != day) {
+      throw TypedSql.refusal(
+          "one parameter as a date and as a time",
+          "$1::date or $1::timestamptz, or two parameters");
+    }
+  }
+
+  /** No index has a converted column, so that also gets the range of texts around its times. */
+  private String range(String operator, List<Term> all, List<String> columns) {
     return switch (operator) {
-      case "<", "<=" -> ordered(left, right);
-      case ">", ">=" -> ordered(right, left);
-      case "=", "==" -> ordered(left, right) + ordered(right, left);
-      case "BETWEEN" -> ordered(right, left) + ordered(left, all.get(2));
+      case "<", "<=" -> ordered(all, columns, 0, 1);
+      case ">", ">=" -> ordered(all, columns, 1, 0);
+      case "=", "==" -> ordered(all, columns, 0, 1) + ordered(all, columns, 1, 0);
+      case "BETWEEN" -> ordered(all, columns, 1, 0) + ordered(all, columns, 0, 2);
       default -> "";
     };
   }
 
-  private String ordered(Term low, Term high) {
-    boolean clock = low.kind() == Kind.TIME || high.kind() == Kind.TIME;
-    return bound(high, ">=", clock ? "EARLIEST_CLOCK" : "EARLIEST", low)
-        + bound(low, "<=", clock ? "LATEST_CLOCK" : "LATEST", high);
+  private String ordered(List<Term> all, List<String> columns, int low, int high) {
+    return bound(columns.get(high), ">=", "EARLIEST", all.get(low))
+        + bound(columns.get(low), "<=", "LATEST", all.get(high));
   }
 
-  private String bound(Term column, String sign, String end, Term other) {
-    String value = in.text(other);
-    return column.type().isStored()
-            && column.type().origin() != Origin.ZONED_COLUMN
-            && !in.text(column).contains("(")
-            && !value.matches("(?is).*random.*")
-        ? "%s COLLATE BINARY %s %s AND "
-            .formatted(
-                in.text(column), sign, Functions.call(end, value, zone.applies() ? ZONE_MARGIN : 0))
-        : "";
+  private String bound(String column, String sign, String end, Term other) {
+    return column.isEmpty() || other.first() < 0 || in.text(other).matches("(?is).*random.*")
+        ? ""
+        : "%s %s %s AND ".formatted(column, sign, Functions.call(end, in.text(other), 0));
   }
 
   /** SQLite also keeps times as numbers, and only the row shows whether this one is. */
@@ -249,174 +182,90 @@ final class TimeRules {
 
   Type common(List<Term> all) {
     Kind kind = widest(all);
-    Set<Type> types = new HashSet<>();
+    List<Term> times = all.stream().filter(it -> it.kind().isTemporal()).toList();
+    Type met = times.stream().filter(it -> it.kind() == kind).findFirst().orElseThrow().type();
+    if (all.stream().anyMatch(it -> it.kind().isNumber())) {
+      times.forEach(this::requireNumber);
+      return Type.of(Kind.OTHER);
+    } else if (all.stream().allMatch(it -> it.type().equals(met))) {
+      return met;
+    } else if (all.stream().anyMatch(TimeRules::isText)) {
+      return Type.of(kind).from(Origin.UNCHECKED);
+    }
     for (Term it : all) {
-      if (it.kind().isNumber()) {
-        all.stream().filter(each -> each.kind().isTemporal()).forEach(this::requireNumber);
-        return Type.of(Kind.OTHER);
-      }
-      read(it, kind, false);
-      if (kind == Kind.TIMESTAMP
-          && it.kind() == Kind.UNKNOWN
-          && !in.inSchema
+      if (it.kind() == Kind.UNKNOWN
+          && kind == Kind.DATE
+          && met.origin() == Origin.UNCHECKED_COLUMN
           && it.first() >= 0
-          && all.stream().noneMatch(each -> each.kind() == kind && each.type().isStored())) {
-        convert(
-            it, kind); // Beside a column it keeps its zone, as it would if it were stored there.
+          && isSingle(it)) {
+        convert.call(
+            convert.call(it, "ISO", ""), "DAY", ""); // It may be a form such as 2024-03-01 +01.
+      } else {
+        convert.to(kind, read(it, met));
       }
-      types.add(it.type());
     }
-    if (types.stream().noneMatch(it -> it.origin() == Origin.COLUMN)) {
-      types.removeIf(it -> !it.kind().isTemporal());
-    }
-    return types.size() == 1 ? types.iterator().next() : Type.of(kind);
+    return Type.of(kind);
   }
 
-  /** Gives a literal or a parameter the type that it meets. */
-  private void read(Term it, Kind kind, boolean isRead) {
-    if (it.kind() != Kind.UNKNOWN) {
-      return;
+  /** The type of date(), time() or datetime(). With a modifier of hours, a day counts from UTC. */
+  Type function(String name, List<Term> all, Term whole) {
+    Term it = all.isEmpty() ? whole.as(Kind.TIMESTAMPTZ) : all.get(0);
+    boolean isNow = it.first() >= 0 && in.text(it).equalsIgnoreCase("'now'");
+    boolean byDays =
+        all.stream().skip(1).allMatch(by -> in.text(by).matches("(?is).*(day|month|year).*"));
+    Kind kind = name.equals("DATETIME") ? Kind.TIMESTAMP : Kind.valueOf(name);
+    if (it.kind() == Kind.TIMESTAMP && it.type().hasSpellings() && !in.inSchema) {
+      convert.to(Kind.TIMESTAMP, it);
+    } else if (kind == Kind.DATE && byDays && (isNow || all.isEmpty())) {
+      in.replace(it, today());
+    } else if (kind == Kind.DATE
+        && byDays
+        && it.kind() == Kind.TIMESTAMPTZ
+        && it.first() >= 0
+        && (in.declarations.hasOwnZone() || (in.inSchema && it.type().origin() == Origin.CLOCK))) {
+      convert.to(Kind.DATE, it);
     }
-    requireIso(it);
-    int parameter = in.tokens.parameter(it.first());
-    boolean day = kind == Kind.DATE;
-    if (parameter > 0 && isDayByParameter.computeIfAbsent(parameter, key -> day) != day) {
-      throw TypedSql.refusal(
-          "one parameter as a date and as a time",
-          "$1::date or $1::timestamptz, or two parameters");
-    } else if (kind == Kind.TIME ? it.first() >= 0 : day && !isRead) {
-      convert(it, kind);
+    if (kind == Kind.TIMESTAMP && it.kind() != Kind.TIMESTAMP && it.kind() != Kind.DATE) {
+      boolean isMoment = isNow || it.kind() == Kind.TIMESTAMPTZ || it.kind().isNumber();
+      return Type.of(Kind.TIMESTAMPTZ).from(isMoment ? Origin.FUNCTION : Origin.ANY_ZONE);
     }
+    return Type.of(kind)
+        .from(in.text(whole).contains("subsec") ? Origin.UNCHECKED : Origin.FUNCTION);
   }
 
-  /** PostgreSQL begins a day in the session's zone, which the schema does not have. */
-  private void requireUtc(Term it) {
-    if (it.kind() == Kind.TIMESTAMPTZ
-        && it.type().isStored()
-        && in.declarations.hasOwnZone()
-        && in.inSchema) {
-      throw TypedSql.refusal(
-          "in the schema, the day of a TIMESTAMPTZ in the session's zone",
-          "date(x, '+09:00') with that zone's offset, or SET TIME ZONE 'UTC'");
-    }
+  /** A statement calculates it once, whereas CURRENT_DATE is asked for each row. */
+  String today() {
+    String zone = "'" + in.declarations.zone() + "'";
+    return in.inSchema
+        ? "CURRENT_DATE"
+        : Functions.call("DATE", Functions.call("LOCAL", "CURRENT_TIMESTAMP", zone), 0);
   }
 
-  private void requireIso(Term it) {
-    if (it.kind() == Kind.UNKNOWN && it.first() >= 0 && in.text(it).matches("'[^']*'")) {
-      TimeTexts.requireIso(TokenEditor.unquoted(in.text(it)));
-    }
-  }
-
-  private void convert(Term it, Kind kind) {
-    String text = in.text(it);
-    if (text.matches("'[^']*'")) {
-      in.replace(it, "'" + Functions.apply(kind.name(), TokenEditor.unquoted(text), 0L) + "'");
-    } else if (!in.inSchema) {
-      in.replace(it, Functions.call(kind.name(), text, it.kind() == Kind.UNKNOWN ? 1 : 0));
-    } else {
-      throw TypedSql.refusal("in the schema, a text as a " + kind, "date(x) or time(x)");
-    }
-  }
-
-  /** Takes the arguments of date(). With a modifier of hours, the client counts from UTC. */
-  void toDay(List<Term> all) {
-    Term it = all.get(0);
-    if (it.first() < 0
-        || !all.stream().skip(1).allMatch(by -> in.text(by).matches("(?is).*(day|month|year).*"))) {
-      return;
-    }
-    if (in.text(it).equalsIgnoreCase("'now'")) {
-      zone.toToday(it);
-    } else if (zone.appliesTo(it)) {
-      zone.move(it, true);
-      convert(it, Kind.DATE);
-    } else {
-      dropZone(it, Kind.DATE);
-    }
-  }
-
-  /** The port has checked the parameters. */
-  private void requireValid(Term it, Kind column) {
-    String text = in.text(it);
-    int isDay = column == Kind.DATE ? 1 : 0;
-    if (text.matches("'[^']*'")) {
-      TimeTexts.apply("VALID", TokenEditor.unquoted(text), isDay);
-    } else if (!in.inSchema && !text.startsWith("?")) {
-      in.replace(it, Functions.call("VALID", text, isDay));
-    }
-  }
-
-  /** A TIMESTAMP has the day and hour that its client wrote, which SQLite would move to UTC. */
-  void dropZone(Term it, Kind part) {
-    if (it.kind() != Kind.TIMESTAMP
-        || in.declarations.storedZone() == TimeCollation.TROUPE_TIME_UTC) {
-      return;
-    } else if (!in.inSchema) {
-      convert(it, part);
-    } else if (part == Kind.DATE) {
-      in.replace(
-          it,
-          "iif(typeof(%1$s) = 'text', substr(CAST(%1$s AS TEXT), 1, 10), %1$s)"
-              .formatted(in.text(it)));
-    }
-  }
-
-  /** Rounds the seconds for a column such as TIMESTAMP(0). SQLite's own clock has whole ones. */
-  void round(Term value, Type column) {
-    if (column.kind().isTemporal() && column.scale() >= 0 && !in.inSchema) {
-      in.replace(value, Functions.call("SECONDS", in.text(value), column.scale()));
-    }
-  }
-
-  /** In a TIMESTAMPTZ, the clock needs a zone to be told from a client's local time. */
-  private boolean dependsOnZone(Term instant, Kind column) {
-    return switch (column) {
-      case DATE, TIME -> true;
-      case TIMESTAMP -> instant.type().isStored();
-      case TIMESTAMPTZ ->
-          instant.first() >= 0 && in.text(instant).equalsIgnoreCase("CURRENT_TIMESTAMP");
-      default -> false;
-    };
-  }
-
-  void store(Term value, Kind column) {
-    requireIso(value);
+  void store(Term value, Type column) {
     Kind kind = value.kind();
-    boolean isPart = column == Kind.DATE || column == Kind.TIME;
-    if (isPart) {
-      requireUtc(value);
-    }
-    if (kind == Kind.UNKNOWN && value.first() >= 0) {
-      requireValid(value, column);
-    } else if (zone.appliesTo(value) && dependsOnZone(value, column)) {
-      zone.move(value, true);
-    }
-    if (kind == column || kind == Kind.NULL) {
-      return;
-    } else if (column.isNumber()
-        || (kind == Kind.TIME && column.isTemporal())
-        || (isPart && (kind == Kind.DATE || kind.isNumber()))) {
+    boolean isPart = column.kind() == Kind.DATE || column.kind() == Kind.TIME;
+    if (column.kind().isNumber() || (isPart && kind.isNumber())) {
+      boolean toNumber = column.kind().isNumber();
       throw Operations.refusal(
-          "mixing " + (column.isNumber() ? column : kind), column.isNumber() ? kind : column);
-    } else if (column == Kind.DATE && kind == Kind.TIMESTAMP && in.inSchema) {
-      in.replace(value, "(date(substr(CAST(" + in.text(value) + " AS TEXT), 1, 10)))");
-    } else if (isPart
-        && kind == Kind.TIMESTAMPTZ
-        && (in.inSchema || !in.declarations.hasOwnZone())) {
-      String text = in.text(value);
-      in.replace(
-          value,
-          in.inSchema
-              ? "(" + column + "(" + text + "))"
-              : Functions.call(column.name(), Functions.call("UTC", text, 0), 0));
-    } else if (isPart) {
-      convert(value, column);
-    } else if (column == Kind.TIMESTAMP
-        && kind == Kind.TIMESTAMPTZ
-        && !in.inSchema
-        && !in.declarations.hasOwnZone()
-        && !in.text(value).matches("(?is)['?].*|CURRENT_TIMESTAMP")) {
-      in.replace(value, Functions.call("WITH_UTC", in.text(value), 0));
+          "mixing " + (toNumber ? column.kind() : kind), toNumber ? kind : column.kind());
+    } else if (!column.kind().isTemporal()
+        || kind == Kind.NULL
+        || kind.isNumber()
+        || value.isAsText()) {
+      return;
+    }
+    boolean isFree = !in.inSchema || convert.isLiteral(value);
+    if (!kind.isTemporal() && isFree) {
+      convert.call(value, "VALID", "");
+    }
+    // Its client reads a time with a zone as a moment, and any other as it wrote it.
+    boolean keepsText = column.origin() == Origin.UTC_COLUMN;
+    boolean differs = kind.isTemporal() && (kind != column.kind() || value.type().isOfSqlite());
+    if (!keepsText && (isFree || differs)) {
+      convert.to(column.kind(), value);
+    }
+    if (column.scale() >= 0 && isFree) {
+      convert.call(value, "SECONDS", column.scale());
     }
   }
 }

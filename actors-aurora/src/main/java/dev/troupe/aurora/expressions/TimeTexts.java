@@ -1,131 +1,126 @@
 package dev.troupe.aurora.expressions;
 
-import dev.troupe.aurora.types.TimeCollation;
-import java.time.LocalDate;
+import static java.time.ZoneOffset.UTC;
+
+import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeText;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The operations of {@link Functions} on stored times. A text that is no time stays as it is. */
+/** The operations of {@link Functions} on times. A text that is no time stays as it is. */
 final class TimeTexts {
   /** The spellings that PostgreSQL may read as a time, and that would sort far from it. */
   private static final Pattern MISLEADING =
       Pattern.compile(
-          "(?is)now|today|tomorrow|yesterday|epoch|\\d{8}|.*\\d ?[ap]m"
-              + "|(?!\\d{4}-\\d\\d(-\\d\\d.*)?$|\\d\\d:\\d\\d|-?\\d*\\.?\\d*$).*\\d.*");
+          "(?is)now|today|tomorrow|yesterday|epoch|-?infinity|\\d{8}|.*\\d ?[ap]m"
+              + "|(?!\\d{4}-\\d\\d$|-?\\d*\\.?\\d*$).*\\d.*");
 
-  private static final int LONGEST = 80;
   private static final int LAST_YEAR = 9999;
+  private static final int MICROSECONDS = 6;
 
   /** No zone is further from UTC. */
   private static final int ZONE_HOURS = 15;
 
   private TimeTexts() {}
 
-  static void requireIso(String text) {
-    if (text.length() <= LONGEST && MISLEADING.matcher(text).matches()) {
-      throw TypedSql.refusal(
-          "the time '" + text + "'", "it as in 2024-03-01 09:00:00, or CAST it AS TEXT");
-    }
-  }
-
-  /** Gives an instant the offset of that zone. A bare date is a day in every zone. */
-  static String inZone(String text, String zone, boolean isUtc) {
-    Matcher form = TimeCollation.FORM.matcher(text);
-    if (!form.matches() || form.group("time") == null || (form.group("zone") == null && !isUtc)) {
-      return text;
-    }
-    return TimeCollation.inUtc(text)
-        .map(it -> it.toInstant(ZoneOffset.UTC).atZone(ZoneId.of(zone)))
-        .filter(it -> it.getYear() <= LAST_YEAR)
-        .map(it -> spelled(it.toLocalDateTime()) + it.getOffset())
-        .orElse(text);
-  }
-
-  /** Refuses a text that would pass for a time, such as the 30th of February. */
-  private static String valid(String text, boolean isDay) {
-    Matcher form = TimeCollation.FORM.matcher(text);
-    boolean resembles = form.matches() || (isDay && text.matches("(?s)\\d.*"));
-    boolean isClock = !isDay && form.matches() && form.group("date") == null;
-    String full = isClock ? "2000-01-01 " + text.replaceFirst("^24:00(:00)?$", "00:00") : text;
-    if (resembles && TimeCollation.inUtc(full).isEmpty()) {
-      throw TypedSql.refusal(
-          "storing '" + text.substring(0, Math.min(text.length(), LONGEST)) + "'",
-          "a day and hour that exist, as in 2024-03-01 09:00:00, or CAST it AS TEXT");
-    }
-    return text;
-  }
-
   /**
-   * The number is the digits for SECONDS, further hours for EARLIEST and LATEST, and 1 for a DATE
-   * or TIME that had no type or for a VALID day.
+   * The operation is a type to convert to, or one of the further ones below.
+   *
+   * @param zone for a text without one; the digits for SECONDS
    */
-  static String apply(String operation, String text, int number) {
-    String minute = text.substring(0, Math.min(text.length(), "00:00".length()));
-    return switch (operation) {
-      case "DATE", "TIME" -> part(operation.toLowerCase(Locale.ROOT), text, number == 1);
-      case "VALID" -> valid(text, number == 1);
-      case "SECONDS" -> rounded(text, number);
-      case "EARLIEST_CLOCK" -> minute;
-      case "LATEST_CLOCK" -> minute + "~";
-      default ->
-          TimeCollation.inUtc(text)
-              .map(utc -> moved(operation, text, utc, ZONE_HOURS + number))
-              .orElse(operation.startsWith("DAYS") ? null : text);
-    };
-  }
-
-  private static String moved(String operation, String text, LocalDateTime utc, int hours) {
-    boolean last = utc.getYear() >= LAST_YEAR;
-    return switch (operation) {
-      case "TIMESTAMP" -> text.replaceFirst("(?<=.{10}) ?(Z|[-+][\\d:]+)$", "");
-      case "EARLIEST" -> spelled(utc.minusHours(hours));
-      case "LATEST" -> last ? "~" : utc.plusHours(hours).toString();
-      case "DAYS_BEFORE" -> LocalDate.parse(text.substring(0, 10)).minusDays(2).toString();
-      case "DAYS_AFTER" ->
-          last ? "~" : LocalDate.parse(text.substring(0, 10)).plusDays(3).toString();
-      case "WITH_UTC" ->
-          text.lastIndexOf('-') > 10 || text.contains("+") ? spelled(utc) + "+00:00" : text;
-      default -> spelled(utc);
-    };
-  }
-
-  private static String spelled(LocalDateTime time) {
-    return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time).replace('T', ' ');
-  }
-
-  private static String part(String name, String text, boolean untyped) {
-    Matcher form = TimeCollation.FORM.matcher(text);
-    if (form.matches()) {
-      return form.group("date") == null || form.group("time") == null ? text : form.group(name);
-    } else if (untyped) {
-      requireIso(text);
-    }
-    return text;
-  }
-
-  /** Keeps the zone and the spelling. */
-  private static String rounded(String text, int digits) {
-    Matcher form = TimeCollation.FORM.matcher(text);
-    String time = form.matches() ? form.group("time") : null;
-    if (time == null || digits < 0 || time.length() <= "00:00:00.".length() + digits) {
+  static String apply(String operation, String text, String zone) {
+    Optional<TimeText> read = TimeText.parse(text);
+    if (operation.equals("VALID") || operation.equals("ISO")) {
+      boolean resembles = operation.equals("VALID") && text.matches("\\d{4}-\\d\\d");
+      if (read.isEmpty() && (resembles || MISLEADING.matcher(text).matches())) {
+        throw TypedSql.refusal(
+            "the time '" + text.substring(0, Math.min(text.length(), 40)) + "'",
+            "a day and hour that exist, as in 2024-03-01 09:00:00, or CAST it AS TEXT");
+      }
       return text;
     }
-    boolean hasDay = form.group("date") != null;
+    return read.map(it -> apply(operation, it, text, zone))
+        .orElse(operation.matches("DAYS.*|STARTS") ? null : text);
+  }
+
+  private static String apply(String operation, TimeText it, String text, String zone) {
+    LocalDateTime local = it.local();
+    boolean last = local.getYear() >= LAST_YEAR;
+    return switch (operation) {
+      case "DATE", "TIME", "TIMESTAMP", "WRITTEN" -> {
+        SqlType type = operation.equals("WRITTEN") ? SqlType.TIMESTAMP : SqlType.valueOf(operation);
+        yield it.suits(type) ? spelled(local, type, MICROSECONDS) : text;
+      }
+      case "DAY" -> it.hasTime() ? apply("DATE", it, text, zone) : text;
+      case "TIMESTAMPTZ" ->
+          it.hasDay() ? spelled(it.utc(ZoneId.of(zone)), SqlType.TIMESTAMPTZ, MICROSECONDS) : text;
+      case "ZONED" -> {
+        if (it.zone() == null) {
+          throw TypedSql.refusal(
+              "the stored time '" + text + "', which has no zone,",
+              "SET stored_time_zone = utc if CURRENT_TIMESTAMP wrote it, or else = local");
+        }
+        yield text;
+      }
+      case "LOCAL" -> {
+        ZoneId there = ZoneId.of(zone);
+        yield spelled(
+            LocalDateTime.ofInstant(it.utc(UTC).toInstant(UTC), there),
+            SqlType.TIMESTAMP,
+            MICROSECONDS);
+      }
+      case "SECONDS" ->
+          spelled(
+              it.utc(UTC),
+              !it.hasDay()
+                  ? SqlType.TIME
+                  : it.zone() == null ? SqlType.TIMESTAMP : SqlType.TIMESTAMPTZ,
+              Math.min(Integer.parseInt(zone), MICROSECONDS));
+      case "EARLIEST" ->
+          it.hasDay()
+              ? TimeText.of(local.minusHours(ZONE_HOURS), SqlType.TIMESTAMP)
+              : text.substring(0, "00:00".length());
+      case "LATEST" ->
+          !it.hasDay()
+              ? text.substring(0, "00:00".length()) + "~"
+              : last ? "~" : local.plusHours(ZONE_HOURS).toString();
+      case "DAYS_BEFORE" -> local.toLocalDate().minusDays(2).toString();
+      case "DAYS_AFTER" -> last ? "~" : local.toLocalDate().plusDays(3).toString();
+      case "STARTS" -> starts(it);
+      default -> throw Functions.failure("no such function: " + operation);
+    };
+  }
+
+  private static String spelled(LocalDateTime time, SqlType type, int digits) {
     long unit = (long) Math.pow(10, 9 - digits);
-    return TimeCollation.inUtc((hasDay ? form.group("date") : "2000-01-01") + " " + time)
-        .map(it -> it.plusNanos(unit / 2))
-        .map(it -> spelled(it.minusNanos(it.toLocalTime().toNanoOfDay() % unit)))
-        .map(
-            it ->
-                hasDay
-                    ? it.replace(' ', text.charAt(10) == 'T' ? 'T' : ' ')
-                    : it.replace("02 00:", "01 24:").substring(11))
-        .map(it -> it + text.substring(form.end("time")))
-        .orElse(text);
+    // PostgreSQL rounds a half away from its epoch.
+    LocalDateTime up = time.plusNanos((unit - (time.isBefore(TimeText.EPOCH) ? 1 : 0)) / 2);
+    LocalDateTime rounded = type == SqlType.DATE ? time : up.minusNanos(up.getNano() % unit);
+    if (rounded.getYear() > LAST_YEAR
+        || rounded.getYear() < 0
+        || (type == SqlType.TIME && rounded.getDayOfYear() != time.getDayOfYear())) {
+      throw TypedSql.refusal(
+          "the time " + time, "a year up to 9999 in UTC, and a time of day before 24:00");
+    }
+    return TimeText.of(rounded, type);
+  }
+
+  /** A JSON array with the beginnings of all spellings of a value, in any zone if it has one. */
+  private static String starts(TimeText it) {
+    int quarters = it.zone() == null ? 0 : 4 * ZONE_HOURS;
+    return IntStream.rangeClosed(-quarters, quarters)
+        .mapToObj(quarter -> it.utc(UTC).withNano(0).plusMinutes(15L * quarter).toString())
+        .flatMap(
+            text ->
+                it.hasDay()
+                    ? Stream.of(text.replace("T00:00", text.length() > 16 ? "T00:00" : ""))
+                        .flatMap(own -> Stream.of(own, own.replace('T', ' ')))
+                    : Stream.of(text.substring("2000-01-01T".length())))
+        .collect(Collectors.joining("\",\"", "[\"", "\"]"));
   }
 }

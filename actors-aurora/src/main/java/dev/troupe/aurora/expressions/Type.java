@@ -23,14 +23,28 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
 
   enum Origin {
     COLUMN,
-    /** A column whose default is SQLite's clock, which is in UTC. */
+    /** A column without the constraint of {@link ColumnTypes}, whose times have any spelling. */
+    UNCHECKED_COLUMN,
+    /** An unchecked column that is in UTC although its type has no zone. */
     UTC_COLUMN,
-    /** A TIMETZ column, whose texts lie in no order. */
-    ZONED_COLUMN,
+    /** A MONEY column, which may have texts such as $3.00 among its numbers. */
+    MONEY,
+    /** A time as its driver has spelled it. */
+    PARAMETER,
+    /** A value with an offset, whose driver has left its type open. */
+    ZONED,
+    /** Any other time that may have any spelling. */
+    UNCHECKED,
+    /** CURRENT_TIMESTAMP, which SQLite writes in UTC without a zone. */
+    CLOCK,
+    /** datetime() of a text, which is in UTC only if that had a zone. */
+    ANY_ZONE,
     /** A double that was calculated from a numeric. */
     NUMERIC,
-    /** One of SQLite's date functions, which has a single spelling for each value. */
+    /** One of SQLite's date functions, which write a moment as the clock does. */
     FUNCTION,
+    /** A literal with more digits than a double has. */
+    LONG,
     /** A choice among numbers, of which some may have a smaller scale. */
     CHOICE,
     OTHER
@@ -55,7 +69,11 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
 
   static Type declared(String declaration) {
     Matcher decimal = DECIMAL.matcher(declaration);
-    if (decimal.lookingAt()) {
+    if (ColumnTypes.isForeign(declaration)) {
+      return of(Kind.FOREIGN);
+    } else if (declaration.equalsIgnoreCase("MONEY")) {
+      return of(Kind.NUMERIC).from(Origin.MONEY);
+    } else if (decimal.lookingAt()) {
       int scale = decimal.group(2) == null ? 0 : Integer.parseInt(decimal.group(2));
       return decimal.group(1) == null
           ? of(Kind.NUMERIC)
@@ -63,16 +81,13 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
     }
     SqlType type = SqlType.declared(declaration);
     return switch (type) {
-      case INTEGER, REAL, TEXT, DATE -> of(Kind.valueOf(type.name()));
+      case INTEGER, REAL, TEXT, DATE, UUID -> of(Kind.valueOf(type.name()));
       case TIME, TIMESTAMP, TIMESTAMPTZ -> {
         String digits = declaration.replaceAll("\\D", "");
         yield of(Kind.valueOf(type.name()), digits.length() == 1 ? Integer.parseInt(digits) : OPEN);
       }
-      default ->
-          of(
-              declaration.matches("(?is)TIME(TZ)?\\b.*")
-                  ? Kind.TIME
-                  : declaration.matches("(?is)NUM|MONEY|INTERVAL.*") ? Kind.COPIED : Kind.OTHER);
+      case BLOB -> of(declaration.equalsIgnoreCase("BYTEA") ? Kind.BYTEA : Kind.OTHER);
+      default -> of(declaration.equalsIgnoreCase("NUM") ? Kind.COPIED : Kind.OTHER);
     };
   }
 
@@ -89,6 +104,19 @@ record Type(Kind kind, int precision, int scale, Origin origin) {
   }
 
   boolean isStored() {
-    return origin == Origin.COLUMN || origin == Origin.UTC_COLUMN || origin == Origin.ZONED_COLUMN;
+    return origin.compareTo(Origin.MONEY) <= 0;
+  }
+
+  boolean isOfSqlite() {
+    return origin == Origin.CLOCK || origin == Origin.ANY_ZONE || origin == Origin.FUNCTION;
+  }
+
+  /** Whether its text may be another than the one spelling of its time. The port reads dates. */
+  boolean hasSpellings() {
+    return switch (origin) {
+      case UNCHECKED_COLUMN, UTC_COLUMN, PARAMETER, ZONED, UNCHECKED ->
+          kind.isTemporal() && kind != Kind.DATE;
+      default -> isOfSqlite() && kind == Kind.TIMESTAMPTZ;
+    };
   }
 }

@@ -2,8 +2,10 @@ package dev.troupe.aurora.expressions;
 
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.migration.TimeCollations;
 import dev.troupe.aurora.types.Inference;
 import dev.troupe.aurora.types.SqlType;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ public final class TypedSql {
    * @param before a statement that takes effect together with it; mostly empty
    * @param columns those of the client's text if it has been changed; else empty
    */
-  public record Checked(String before, String sql, List<SqlColumn> columns) {}
+  public record Checked(String before, String sql, List<SqlColumn> columns, ZoneId zone) {}
 
   /** Reads the schema as statements need it. */
   public TypedSql(Inference.Database database) {
@@ -52,16 +54,19 @@ public final class TypedSql {
 
   private Checked check(String declared) {
     Declarations declarations = Declarations.of(declared);
-    String sql = declared.substring(declared.indexOf("*/") + 2);
+    String sql = TimeCollations.removed(Declarations.behind(declared));
     if (declarations.parameters().stream().noneMatch(it -> it.isTemporal() || it == SqlType.NUMBER)
         && !tables.mayGiveGuardedTypes(sql)) {
-      return new Checked("", sql, List.of());
+      return new Checked("", sql, List.of(), declarations.zone());
     }
     try {
       StatementReader reader = new StatementReader(new Source(sql, declarations), tables);
       String edited = reader.read();
       return new Checked(
-          reader.before, edited, edited.equals(sql) ? List.of() : database.describe(sql).columns());
+          reader.before,
+          edited,
+          edited.equals(sql) ? List.of() : database.describe(sql).columns(),
+          declarations.zone());
     } catch (Source.Unreadable e) {
       database.describe(sql); // A mistake gets SQLite's own message.
       throw refusal(

@@ -10,19 +10,21 @@ import java.util.List;
  * @param forms the one to store, and then others under which rows may have the same value
  * @param remedy the cast for its other reading, if it needs one outside comparisons; else empty
  * @param either its two readings for a value without a type; mostly null
- * @param time how it is compared if it is a timestamp; else null
+ * @param cast the type that only its value shows; mostly empty
  */
-record Argument(List<Object> forms, String remedy, Either either, Time time) {
+record Argument(List<Object> forms, String remedy, Either either, String cast) {
   record Either(String text, Object number) {}
-
-  record Time(String text, String collation) {}
 
   static Argument of(Object value) {
     return ofForms(Collections.singletonList(value));
   }
 
   static Argument ofForms(List<Object> forms) {
-    return new Argument(forms, "", null, null);
+    return new Argument(forms, "", null, "");
+  }
+
+  static Argument cast(String text, String type) {
+    return new Argument(List.of(text), "", null, type);
   }
 
   Object value() {
@@ -50,7 +52,7 @@ record Argument(List<Object> forms, String remedy, Either either, Time time) {
 
   /** Whether it needs no change of the statement. */
   boolean isPlain() {
-    return forms.size() == 1 && remedy.isEmpty() && either == null && time == null;
+    return forms.size() == 1 && remedy.isEmpty() && either == null && cast.isEmpty();
   }
 
   /** The error for a place where its readings differ, and no row tells which one is meant. */

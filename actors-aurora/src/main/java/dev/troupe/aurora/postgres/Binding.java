@@ -5,7 +5,6 @@ import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.Signature;
-import dev.troupe.aurora.types.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +21,7 @@ import java.util.stream.Stream;
 /**
  * Puts arguments into their statement. Rows may have {@code 2024-01-02 +01} for a date and {@code
  * true} for 1, and must still be found. So the first form is stored, and comparisons are rewritten
- * to accept all, in ways that keep their index. A timestamp has too many forms for that, and is
- * compared by a collation.
+ * to accept all, in ways that keep their index. The engine does that for timestamps.
  */
 final class Binding {
   private final List<Object> values = new ArrayList<>();
@@ -67,9 +65,6 @@ final class Binding {
     }
     String text = sql.statements().get(0);
     inView = sql.tag().equals(Probe.VIEW);
-    if (inView) { // Native SQLite must read an export, and has none of our collations.
-      arguments.replaceAll(it -> new Argument(it.forms(), it.remedy(), it.either(), null));
-    }
     if (IntStream.range(0, arguments.size()).anyMatch(this::changesText)) {
       text = new Rewrite(arguments.size() > own ? literals.sql() : text, true).run();
       TokenEditor tokens = new TokenEditor(text);
@@ -77,10 +72,7 @@ final class Binding {
       values.subList(Math.min(used, values.size()), values.size()).clear();
     }
     return new Command.Sql(
-        List.of(TimeConditions.completed(text)),
-        sql.kind(),
-        sql.tag(),
-        Math.max(sql.parameters(), values.size()));
+        List.of(text), sql.kind(), sql.tag(), Math.max(sql.parameters(), values.size()));
   }
 
   private boolean changesText(int index) {
@@ -154,26 +146,11 @@ final class Binding {
         return sql;
       } else if (!compared && !it.remedy().isEmpty()) {
         throw it.ambiguous(parameter > own ? Parameters.shown(sql) : "$" + parameter);
-      } else if (it.time() != null && compared) {
-        return sql(parameter, it.time().text()) + it.time().collation();
-      } else if (it.time() != null && isComparedElsewhere(at, place, operands)) {
-        throw new PgError(
-            "0A000",
-            "a time with a zone reaches its comparison through a query or a function; compare unixepoch()"
-                + " of both sides, or CAST it AS TEXT to compare the text");
       } else if (it.forms().size() > 1 && !place.lookup().isEmpty()) {
         // In a unique key and a row value it takes the form that a row has.
         sql = "coalesce((%s), %s)".formatted(new Rewrite(place.lookup(), false).run(), sql);
       }
-      return it.time() == null ? sql : sql + it.time().collation();
-    }
-
-    /** A collation does not hold beyond the query whose result has it. */
-    private boolean isComparedElsewhere(int at, Signature.Parameter place, Set<Integer> operands) {
-      return place.has(Trait.COMPARED)
-          && !place.has(Trait.STORED)
-          && Temporals.hasZone(argument(at).time().text())
-          && operands.stream().noneMatch(it -> tokens.parameter(it) == tokens.parameter(at));
+      return it.cast().isEmpty() ? sql : "CAST(" + sql + " AS " + it.cast() + ")";
     }
 
     /** The tokens of the operands' parameters that are of a kind. */
@@ -200,7 +177,7 @@ final class Binding {
     }
 
     private List<Integer> withForms(Stream<Operand> operands) {
-      return places(operands, it -> it.forms().size() > 1 && (it.time() == null || !isStatement));
+      return places(operands, it -> it.forms().size() > 1);
     }
 
     /** Empty if it stays as it is. */

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.Functions;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.SqlType;
-import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -67,7 +67,7 @@ final class Casts {
           ":: takes no array and no type with a length; write the bare type, or CAST(x AS NUMERIC(10, 2))");
     }
     SqlType type = type(name.toString());
-    tokens.replace(at - 1, last, operand(at - 1, type) + collation(type));
+    tokens.replace(at - 1, last, operand(at - 1, type));
   }
 
   private void translateCall(int at) {
@@ -85,7 +85,7 @@ final class Casts {
         tokens.parameter(at + 2) > 0 || tokens.keyword(at + 2).matches("(?s)'.*|NULL");
     if (isValue && as == at + 3 && !name.contains("(")) {
       SqlType type = type(name);
-      tokens.replace(at, end, operand(at + 2, type) + collation(type));
+      tokens.replace(at, end, operand(at + 2, type));
     } else if (!name.startsWith("BOOL")) {
       throw new PgError(
           "0A000",
@@ -94,23 +94,11 @@ final class Casts {
     }
   }
 
-  /** The schema gets none, because native SQLite must read an export. */
-  private String collation(SqlType type) {
-    if (tokens.keyword(0).matches("CREATE|ALTER")) {
-      return "";
-    }
-    return switch (type) {
-      case TIMESTAMP -> TimeCollation.TROUPE_TIME_LOCAL.clause();
-      case TIMESTAMPTZ -> TimeCollation.TROUPE_TIME_UTC.clause();
-      default -> "";
-    };
-  }
-
   private static SqlType type(String name) {
     return switch (name) {
       case "INT", "INT2", "INT4", "INT8", "INTEGER", "SMALLINT", "BIGINT" -> SqlType.INTEGER;
       case "NUMERIC", "DECIMAL" -> SqlType.NUMBER;
-      case "JSON", "JSONB", "TIMETZ", "TIME WITH TIME ZONE" -> SqlType.TEXT;
+      case "JSON", "JSONB" -> SqlType.TEXT;
       default -> {
         SqlType type = SqlType.declared(name);
         if (type == SqlType.ANY || type == SqlType.INTEGER) {
@@ -133,7 +121,8 @@ final class Casts {
     } else if (token.startsWith("'") && !tokens.keyword(at - 1).matches("[EX]")) {
       String text = tokens.unquoted(at);
       boolean keepsDigits = type == SqlType.NUMBER && text.matches("-?\\d+\\.\\d+");
-      return typed(keepsDigits ? text : literal(value(text, type)), type);
+      String own = type == SqlType.UUID ? Functions.uuid(text) : text;
+      return typed(keepsDigits ? text : literal(value(own, type)), type);
     } else if (token.matches("[0-9]+") && !tokens.text(at - 1).equals(".")) {
       return typed(literal(value(token, type)), type);
     }

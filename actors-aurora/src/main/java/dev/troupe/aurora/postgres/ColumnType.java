@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeText;
 import io.netty.buffer.ByteBuf;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -112,7 +113,7 @@ enum ColumnType {
           FLOAT8.holds(value)
               ? text(value).replace("Infinity", "9e999")
               : TextNode.valueOf(value.toString()).toString();
-      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> temporal(value, Temporals::text);
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> temporal(value, TimeText::of);
       default -> text(value);
     };
   }

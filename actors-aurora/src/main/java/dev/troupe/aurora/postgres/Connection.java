@@ -216,7 +216,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   void loggedIn(Map<String, String> wanted) {
-    Variables variables = new Variables(replies);
+    Variables variables = new Variables(replies, shared.checksTypes());
     variables.start(wanted);
     deadline.cancel(false);
     Aurora aurora = shared.aurora();

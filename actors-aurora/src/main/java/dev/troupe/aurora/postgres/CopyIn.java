@@ -3,16 +3,14 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.catalog.Quoting;
 import dev.troupe.aurora.types.SqlType;
-import dev.troupe.aurora.types.TimeCollation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One COPY FROM STDIN within its transaction. It inserts the rows in batches. */
 final class CopyIn {
@@ -21,9 +19,6 @@ final class CopyIn {
 
   /** Of a long message so much is read at a time, as its rows take many times its size. */
   private static final int PIECE_BYTES = 8 << 10;
-
-  private static final Declarations UNDECLARED =
-      new Declarations(TimeCollation.TROUPE_TIME_UTC, "", List.of());
 
   private final SqlSession session;
   private final Steps steps;
@@ -43,19 +38,22 @@ final class CopyIn {
       SqlSession session,
       Steps steps,
       int maxLine,
-      long timeoutMillis) {
-    this.timeoutMillis = timeoutMillis;
+      Variables variables) {
+    timeoutMillis = variables.timeoutMillis();
     this.session = session;
     this.steps = steps;
     columns.forEach(column -> types.add(SqlType.declared(column.declaredType())));
-    insert =
+    String sql =
         "INSERT INTO %s (%s) VALUES (%s)"
             .formatted(
                 Quoting.name(copy.table()),
                 columns.stream()
                     .map(column -> Quoting.name(column.name()))
                     .collect(Collectors.joining(", ")),
-                String.join(", ", Collections.nCopies(columns.size(), "?")));
+                IntStream.rangeClosed(1, columns.size())
+                    .mapToObj(i -> "?" + i)
+                    .collect(Collectors.joining(", ")));
+    insert = variables.types().session().before(sql);
     reader = new CopyRows(copy.format(), maxLine, this::row);
   }
 
@@ -116,7 +114,7 @@ final class CopyIn {
     if (timeoutMillis > 0 && left <= 0) {
       throw new PgError("57014", "COPY ran longer than statement_timeout");
     }
-    CompletionStage<List<SqlResult>> call = session.executeMany(UNDECLARED.before(insert), batch);
+    CompletionStage<List<SqlResult>> call = session.executeMany(insert, batch);
     if (timeoutMillis > 0) {
       steps.unlessDone(call, left, session::cancel);
     }

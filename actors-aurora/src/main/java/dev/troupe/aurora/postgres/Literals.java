@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.Functions;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
 import dev.troupe.aurora.tokens.TokenEditor;
@@ -60,15 +61,15 @@ record Literals(String sql, int before, List<String> texts) {
         boolean typed;
         if (Reading.BOOLEAN.matcher(text).matches()) {
           typed = stores || compared.contains(at);
-        } else if (defines) { // A view takes no collation of ours, so only other spellings count.
+        } else if (defines) {
           typed = compared.contains(at) && isSpelled(text);
         } else {
           typed =
-              mayHaveType(text, compared.contains(at), alone.contains(at))
+              mayHaveType(text, compared.contains(at))
                   || (tokens.size() <= Probe.SHORT
                       && (alone.contains(at)
                           ? isWord(tokens, at)
-                          : Reading.UUID.matcher(text).matches()));
+                          : Functions.UUID.matcher(text).matches()));
         }
         if (token.endsWith("'") && typed) {
           texts.add(text);
@@ -110,15 +111,14 @@ record Literals(String sql, int before, List<String> texts) {
     return all;
   }
 
-  /** Within an operand, the collation of a local time would override that of the other side. */
-  private static boolean mayHaveType(String text, boolean compared, boolean alone) {
+  private static boolean mayHaveType(String text, boolean compared) {
     if (Reading.LOCAL_TIME.matcher(text).matches()) {
-      return alone;
+      return false;
     } else if (ZONED.matcher(text).matches()) {
       return compared || !READABLE.matcher(text).matches();
     } else if (CLOCK.matcher(text).matches()) {
       return compared || text.charAt(1) == ':';
-    } else if (Reading.UUID.matcher(text).matches()) {
+    } else if (Functions.UUID.matcher(text).matches()) {
       return !text.matches("[0-9a-f]{8}(-[0-9a-f]++){4}");
     }
     return Reading.OTHER_TIME.matcher(text).matches()

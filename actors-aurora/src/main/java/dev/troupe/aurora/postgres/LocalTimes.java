@@ -1,6 +1,8 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.tokens.TokenEditor;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,8 +14,11 @@ final class LocalTimes {
 
   private LocalTimes() {}
 
-  static void refuse(String sql, String zone) {
-    TokenEditor tokens = new TokenEditor(MODIFIER.matcher(sql).find() ? sql : "");
+  static void refuse(String sql, ZoneId zone) {
+    if (zone.equals(ZoneOffset.UTC) || !MODIFIER.matcher(sql).find()) {
+      return;
+    }
+    TokenEditor tokens = new TokenEditor(sql);
     for (int at = 0; at < tokens.size(); at++) {
       if (FUNCTIONS.contains(tokens.keyword(at))
           && tokens.text(at + 1).equals("(")
@@ -22,7 +27,7 @@ final class LocalTimes {
               .anyMatch(MODIFIER.asMatchPredicate())) {
         throw new PgError(
             "0A000",
-            "the engine's time zone is UTC, not the session's "
+            "SQLite's local time is UTC, not the session's "
                 + zone
                 + "; replace 'localtime' or 'utc' by an offset such as '+05:30', or SET TIME ZONE 'UTC'");
       }

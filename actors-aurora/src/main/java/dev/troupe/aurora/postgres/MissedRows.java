@@ -46,9 +46,7 @@ record MissedRows(SqlSession session, Steps steps) {
     } else if (text.matches("\\\\x(\\p{XDigit}{2})*+")) {
       return Optional.of(Casts.value(text, SqlType.BLOB));
     }
-    return Temporals.respelled(text, SqlType.TIMESTAMP)
-        .map(it -> Temporals.forms(it, Parameters.UNSPECIFIED).get(0))
-        .filter(it -> !it.equals(text));
+    return Optional.empty();
   }
 
   private static Stream<Integer> texts(Comparison it) {

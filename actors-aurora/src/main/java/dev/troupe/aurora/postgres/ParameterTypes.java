@@ -78,10 +78,7 @@ final class ParameterTypes {
 
   /** The declarations for a statement whose parameters are forms of these, counted from 1. */
   Declarations declarations(List<Integer> parameters) {
-    return new Declarations(
-        settings.get().storedZone(),
-        settings.get().zone(),
-        parameters.stream().map(this::stated).toList());
+    return settings.get().declarations(parameters.stream().map(this::stated).toList());
   }
 
   private SqlType stated(int parameter) {
@@ -161,15 +158,16 @@ final class ParameterTypes {
     } else if (inferred && oid == Parameters.JSON) {
       return Argument.ofForms(JsonArgument.forms(text));
     } else if (casts.containsKey(index + 1)) {
-      return expected == SqlType.UUID
-          ? Reading.uuid(text)
-          : Argument.of(Casts.value(text, expected));
+      // The engine takes a declared time to the type of its cast, by the session's zone.
+      SqlType own =
+          Parameters.isTemporal(declared[index]) && expected.isTemporal()
+              ? Parameters.declared(oid)
+              : expected;
+      return expected == SqlType.UUID ? Reading.uuid(text) : Argument.of(Casts.value(text, own));
     } else if (oid == Parameters.NUMERIC && expected.isNumber()) {
-      return Argument.of(Reading.number(text));
+      return Reading.exactly(text);
     } else if (oid != Parameters.UNSPECIFIED) {
-      boolean asTold = inferred && Parameters.isTemporal(oid);
-      TypeSettings types = asTold ? settings.get().withPostgresTypes() : settings.get();
-      return new Reading(signature.parameter(index), types).declared(text, oid);
+      return new Reading(signature.parameter(index), settings.get()).declared(text, oid);
     }
     Argument argument = reading(index).untyped(text);
     return told != null && expected == SqlType.BLOB ? asTold(index, argument.value()) : argument;

@@ -47,7 +47,7 @@ final class Parameters {
   private static final int JSONB = 3802;
 
   /** Enough for every double, written out exactly. */
-  private static final int MAX_DIGITS = 2_500;
+  static final int MAX_DIGITS = 2_500;
 
   private Parameters() {}
 
@@ -114,7 +114,7 @@ final class Parameters {
       return Long.valueOf(text);
     } catch (NumberFormatException notWhole) {
       BigDecimal exact = new BigDecimal(text);
-      return exact.stripTrailingZeros().precision() <= 15 && Double.isFinite(exact.doubleValue())
+      return exact.stripTrailingZeros().precision() <= 15 && Math.abs(exact.scale()) < 290
           ? (Object) exact.doubleValue()
           : text;
     }

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.expressions.ColumnTypes;
 import dev.troupe.aurora.expressions.TypedSql;
 import java.util.regex.Pattern;
 
@@ -123,7 +124,7 @@ final class PgError extends RuntimeException {
 
   private static String ofConstraint(int kind, String message) {
     return switch (kind) {
-      case 1 -> "23514"; // CHECK
+      case 1 -> ColumnTypes.state(message.replace("CHECK constraint failed: ", "")).orElse("23514");
       case 3 -> "23503"; // FOREIGNKEY
       case 5 -> "23502"; // NOTNULL
       case 6, 8, 10 -> "23505"; // PRIMARYKEY, UNIQUE, ROWID

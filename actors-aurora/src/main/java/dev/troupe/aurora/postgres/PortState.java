@@ -11,10 +11,12 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * What all connections of a port have in common.
  *
+ * @param checksTypes whether all nodes write each time in its one spelling
  * @param sessions by the secret key with which a client cancels from another connection
  */
 record PortState(
@@ -24,11 +26,14 @@ record PortState(
     Optional<ClientPortTls> tls,
     Optional<Scram.Keys> keys,
     BufferBudget budget,
+    BooleanSupplier checksTypes,
     Map<Long, SqlSession> sessions) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  static PortState of(Aurora aurora, Users users, PortSettings settings) throws IOException {
+  static PortState of(
+      Aurora aurora, Users users, PortSettings settings, BooleanSupplier checksTypes)
+      throws IOException {
     return new PortState(
         aurora,
         users,
@@ -36,6 +41,7 @@ record PortState(
         settings.access().openTls("sql"),
         settings.password().map(Scram.Keys::of),
         new BufferBudget(PortSettings.SECTION, settings.maxBufferBytes()),
+        checksTypes,
         new ConcurrentHashMap<>());
   }
 

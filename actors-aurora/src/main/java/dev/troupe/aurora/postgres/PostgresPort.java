@@ -1,6 +1,5 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
@@ -14,6 +13,9 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  * {@code replica} reads at a replica.
  */
 public final class PostgresPort implements AutoCloseable {
+  /** The cluster version from which new columns get the constraints of their types. */
+  private static final int ONE_SPELLING = 7;
+
   private final PortState shared;
   private final ClientPort listener;
 
@@ -26,20 +28,23 @@ public final class PostgresPort implements AutoCloseable {
    */
   public static PostgresPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     PortSettings settings = PortSettings.of(system.classicSystem().settings().config());
+    ClusterNode node = ClusterNode.get(system);
     PostgresPort bound =
         new PostgresPort(
-            AuroraNode.get(system).client(),
-            Users.get(ClusterNode.get(system).system()),
-            settings,
+            PortState.of(
+                AuroraNode.get(system).client(),
+                Users.get(node.system()),
+                settings,
+                () -> node.clusterVersion() >= ONE_SPELLING),
             port);
-    ClusterNode.get(system).atStop(bound);
+    node.atStop(bound);
     return bound;
   }
 
-  PostgresPort(Aurora aurora, Users users, PortSettings settings, int port) throws IOException {
-    shared = PortState.of(aurora, users, settings);
+  PostgresPort(PortState shared, int port) throws IOException {
+    this.shared = shared;
     listener =
-        new ClientPort("sql", settings.access(), users)
+        new ClientPort("sql", shared.settings().access(), shared.users())
             .bind(
                 port,
                 (channel, admitted) ->

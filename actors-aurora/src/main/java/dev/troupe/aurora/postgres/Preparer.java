@@ -28,7 +28,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
 
   /** Takes the fields of Parse. A simple query has neither a name nor types. */
   void prepare(String name, String text, int[] types, Consumer<Statement> then) {
-    variables.foreignZone().ifPresent(zone -> LocalTimes.refuse(text, zone));
+    LocalTimes.refuse(text, variables.zone());
     Command command = Translation.of(text);
     int[] all = Arrays.copyOf(types, Math.max(types.length, parameters(command)));
     Map<Integer, SqlType> casts =

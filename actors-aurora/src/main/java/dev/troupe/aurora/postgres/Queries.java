@@ -155,7 +155,7 @@ final class Queries {
     if (trigger.isEmpty()) {
       preparer.prepare(name, text, types, then);
     } else { // A part of a trigger does not compile alone.
-      then.accept(Statement.untyped(text));
+      then.accept(Statement.untyped(text, preparer.variables()));
     }
   }
 
@@ -186,7 +186,7 @@ final class Queries {
     }
     String whole = trigger.toString();
     trigger = new StringBuilder();
-    return new Portal(Statement.untyped(whole), List.of(), Formats.TEXT, 0);
+    return new Portal(Statement.untyped(whole, preparer.variables()), List.of(), Formats.TEXT, 0);
   }
 
   private void whileCopying(Message message) {

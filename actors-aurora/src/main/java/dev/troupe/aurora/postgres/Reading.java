@@ -2,16 +2,18 @@ package dev.troupe.aurora.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.Functions;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
-import dev.troupe.aurora.types.TimeCollation;
+import dev.troupe.aurora.types.TimeText;
 import dev.troupe.aurora.types.Trait;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,8 +31,6 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
 
   /** The words that a BOOLEAN reads. */
   static final Pattern BOOLEAN = Pattern.compile("(?i)t|true|y|yes|on|f|false|n|no|off");
-
-  static final Pattern UUID = Pattern.compile("\\{?(\\p{XDigit}{4}-?){8}\\}?");
 
   /** A date or a timestamp without a zone, which sorts as a text even if it is no valid one. */
   static final Pattern LOCAL_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T][0-9:.]++)?");
@@ -55,13 +55,13 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     SqlType type = place.type();
     boolean zoned = !type.isTemporal() && !type.isNumber() && Temporals.hasZone(text);
     if (zoned && settings.style() == TypeSettings.Style.JDBC) {
-      return asTime(text, Parameters.UNSPECIFIED);
+      return isDayElsewhere(text) ? ambiguousDay(text) : asTime(text, Parameters.UNSPECIFIED);
     } else if (zoned
         && type == SqlType.ANY
         && !isTime()
         && !Temporals.forms(text, Parameters.UNSPECIFIED).get(0).equals(text)) {
       // SQLite's functions do not read this zone, so as a time it would be stored otherwise.
-      return new Argument(List.of(text), "%s::timestamptz", null, textOrder(text));
+      return new Argument(List.of(text), "%s::timestamptz", null, "");
     }
     Argument typed = typed(text).orElseGet(() -> unreadable(text));
     boolean truth = text.length() <= "false".length() && TRUTH.matcher(text).matches();
@@ -79,7 +79,26 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     String remedy = !open ? "" : truth ? "%s::boolean" : "CAST(%s AS NUMERIC)";
     return number == null
         ? typed
-        : new Argument(typed.forms(), remedy, new Argument.Either(text, number), null);
+        : new Argument(typed.forms(), remedy, new Argument.Either(text, number), "");
+  }
+
+  /** Whether it is a day that begins otherwise than the session's, and may meet a TIMESTAMPTZ. */
+  private boolean isDayElsewhere(String text) {
+    return place.lookup().isEmpty()
+        && !place.has(Trait.STORED, Trait.MOMENT)
+        && TimeText.parse(text)
+            .filter(it -> !it.hasTime())
+            .filter(
+                it -> !settings.session().zone().getRules().isValidOffset(it.local(), it.zone()))
+            .isPresent();
+  }
+
+  private static Argument ambiguousDay(String text) {
+    throw new PgError(
+        "42P18",
+        "the day "
+            + text
+            + " is in another zone than the session; CAST it, as ?::date or ?::timestamptz");
   }
 
   /** A quoted literal. As in SQLite, it stays text unless the type of its place reads it. */
@@ -107,6 +126,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   /** Rows and the schema may have a literal as the text that it is, and must still meet it. */
   private Argument withSpelling(String text, Argument read) {
     boolean compared = place.has(Trait.COMPARED);
+    boolean isOperand = compared && !place.has(Trait.STORED);
     Set<String> inSchema = place.schemaTexts();
     if (read.value() instanceof byte[] bytes) {
       inSchema.stream()
@@ -119,9 +139,10 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       boolean keeps = BOOLEAN.matcher(text).matches() && inSchema.contains(text);
       return keeps ? Argument.ofForms(List.of(text, number)) : read;
     } else if (place.type().isTemporal()
-        && !TimeCollation.FORM.matcher(text).matches()
-        && (compared || !MOMENT.matcher(text).matches())) {
-      // No collation reads this spelling, so no comparison is right for rows with it and without.
+        && !TimeText.FORM.matcher(text).matches()
+        && (isOperand || !MOMENT.matcher(text).matches())) {
+      // The engine does not read this spelling, so no comparison is right for rows with it and
+      // without.
       throw invalid(text, "CAST it AS TEXT");
     } else if (inSchema.contains(text) && !read.value().equals(text)) {
       refuseAsMissed(text);
@@ -157,22 +178,17 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
 
   /** A time is compared by its time even with a column of text. */
   private Argument asTime(String text, int oid) {
-    return new Reading(place.with(Trait.MOMENT), settings)
-        .time(text, oid)
-        .orElseGet(() -> Argument.ofForms(Temporals.forms(text, oid)));
+    Argument read =
+        new Reading(place.with(Trait.MOMENT), settings)
+            .time(text, oid)
+            .orElseGet(() -> Argument.ofForms(Temporals.forms(text, oid)));
+    return oid == Parameters.UNSPECIFIED && !isTime() ? amongTexts(read) : read;
   }
 
-  /** Null unless it may be a time that bounds a column of text or without a type. */
-  private Argument.Time textOrder(String text) {
-    boolean bounds =
-        place.has(Trait.COMPARED) && place.has(Trait.FRACTION) && !place.has(Trait.STORED);
-    // A time such as 2024-03-01T09:00:00Z is meant to sort as text, and keeps its exact seek.
-    return bounds
-            && MOMENT.matcher(text).matches()
-            && Temporals.hasZone(text)
-            && !text.matches(".{10}T.*Z")
-        ? new Argument.Time(text, TimeCollation.TROUPE_TIME_TEXT.clause())
-        : null;
+  private Argument amongTexts(Argument time) {
+    return place.has(Trait.COMPARED) && !place.has(Trait.STORED) && Temporals.hasZone(time.value())
+        ? Argument.cast((String) time.value(), Declarations.ZONED)
+        : time;
   }
 
   private boolean mayBeBytes(String text) {
@@ -184,7 +200,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
 
   private static Argument textOrBytes(String text) {
     Object bytes = Parameters.ofText(Parameters.BYTEA, text);
-    return new Argument(List.of(text, bytes), "%s::bytea", null, null);
+    return new Argument(List.of(text, bytes), "%s::bytea", null, "");
   }
 
   private Optional<Argument> typed(String text) {
@@ -204,18 +220,15 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     } else if (type == SqlType.UUID) {
       return Optional.of(uuid(text));
     }
-    return Optional.of(new Argument(List.of(text), "", null, textOrder(text)));
+    return Optional.of(Argument.of(text));
   }
 
-  /** It is stored as it came, because rows that refer to it may have that spelling. */
+  /** An unchecked column stores it as it came, as rows that refer to it may have that spelling. */
   static Argument uuid(String text) {
-    if (!UUID.matcher(text).matches()) {
+    if (!Functions.UUID.matcher(text).matches()) {
       return Argument.of(text);
     }
-    String lower =
-        text.toLowerCase(Locale.ROOT)
-            .replaceAll("[-{}]", "")
-            .replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+    String lower = Functions.uuid(text);
     return Argument.ofForms(
         Stream.<Object>of(text, lower, lower.toUpperCase(Locale.ROOT)).distinct().toList());
   }
@@ -225,7 +238,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     if (mayBeText && !(isTime() && MOMENT.matcher(text).matches())) {
       return Argument.of(text);
     }
-    boolean counted = !isTime() && TimeCollation.FORM.matcher(text).matches();
+    boolean counted = !isTime() && TimeText.FORM.matcher(text).matches();
     throw invalid(
         text,
         "CAST it AS TEXT" + (counted ? "; write date(x, '+7 days') to count with a date" : ""));
@@ -249,8 +262,9 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     if (isDigits(bare) || NUMBER.matcher(bare).matches()) {
       // Drivers send 2.0 as 2, and a DECIMAL column stores 5.00 as 5.
       boolean fraction = type == SqlType.REAL && place.has(Trait.DIVIDES);
-      Object number = number(bare);
-      return Optional.of(Argument.of(fraction ? (Object) ((Number) number).doubleValue() : number));
+      Argument exact = exactly(bare);
+      return Optional.of(
+          fraction && exact.value() instanceof Long whole ? Argument.of((double) whole) : exact);
     }
     boolean truth = (type == SqlType.BOOLEAN ? BOOLEAN : TRUTH).matcher(bare).matches();
     return truth ? Optional.of(Argument.ofForms(List.of(truth(bare), text))) : Optional.empty();
@@ -264,6 +278,24 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       }
     }
     return !text.isEmpty();
+  }
+
+  /** A number with digits that no double has stays a text, which the engine keeps or refuses. */
+  static Argument exactly(String text) {
+    Object number = number(text);
+    return number instanceof Double real
+            && (text.length() > "123456789012345".length() || real == 0 || real.isInfinite())
+            && text.length() <= Parameters.MAX_DIGITS
+            && text.matches("[-+]?[\\d.]+([eE][-+]?\\d{1,3})?")
+            && (real.isInfinite() || !isDouble(new BigDecimal(text), real))
+        ? Argument.cast(text, "NUMERIC")
+        : Argument.of(number);
+  }
+
+  /** Most drivers send a double's shortest text, and asyncpg all its digits. */
+  private static boolean isDouble(BigDecimal sent, double near) {
+    return sent.compareTo(BigDecimal.valueOf(near)) == 0
+        || sent.compareTo(new BigDecimal(near)) == 0;
   }
 
   static Object number(String text) {
@@ -290,60 +322,27 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     return Temporals.respelled(sent, moment()).map(text -> time(text, sent, oid));
   }
 
+  /** The engine gives any other time its one spelling, but a date is sought in all its forms. */
   private Argument time(String text, String sent, int oid) {
-    SqlType type = place.type();
-    boolean dropsZone =
-        oid == Parameters.UNSPECIFIED
-            && settings.readsAsPostgres()
-            && type == SqlType.TIMESTAMP
-            && settings.storedZone() != TimeCollation.TROUPE_TIME_UTC;
-    List<Object> forms =
-        new ArrayList<>(Temporals.forms(text, dropsZone ? Parameters.TIMESTAMP : oid));
+    TimeText read = TimeText.parse(text).orElseThrow();
+    List<Object> forms = new ArrayList<>(Temporals.forms(text, oid));
+    boolean keepsHour =
+        place.has(Trait.KEEPS_HOUR) || oid == Parameters.TIMESTAMP || oid == Parameters.TIMESTAMPTZ;
+    if (place.type().isTemporal() && place.type() != SqlType.DATE) {
+      boolean isMidnight =
+          place.type() == SqlType.TIMESTAMPTZ && oid == Parameters.UNSPECIFIED && !read.hasTime();
+      return Argument.of(isMidnight ? text : forms.get(0));
+    } else if (read.hasDay() && read.hasTime() && (place.type() != SqlType.DATE || keepsHour)) {
+      Argument moment = Argument.of(forms.get(0));
+      return place.has(Trait.MEETS_UTC) && place.type() != SqlType.DATE
+          ? amongTexts(moment)
+          : moment;
+    } else if (read.hasDay() && read.hasTime()) {
+      forms.add(0, "" + read.local().toLocalDate()); // Most languages have a day only as a time.
+    }
     if (!forms.contains(sent)) {
       forms.add(sent);
     }
-    if (type == SqlType.TIME && text.matches("..:..(:00)?")) {
-      forms.add(text.length() == "00:00".length() ? text + ":00" : text.substring(0, 5));
-    }
-    // Among timestamps a date is its midnight.
-    boolean midnight =
-        (type == SqlType.TIMESTAMP || type == SqlType.TIMESTAMPTZ) && place.has(Trait.COMPARED);
-    Matcher form = TimeCollation.FORM.matcher(text);
-    if (!form.matches()
-        || form.group("date") == null
-        || (form.group("time") == null && !midnight)) {
-      return Argument.ofForms(forms);
-    }
-    if (type == SqlType.DATE
-        && !place.has(Trait.KEEPS_HOUR)
-        && oid != Parameters.TIMESTAMP
-        && oid != Parameters.TIMESTAMPTZ) {
-      forms.add(0, form.group("date")); // Most languages have a day only as a time of that day.
-      return Argument.ofForms(forms);
-    }
-    String compared = (String) Temporals.forms(text, oid).get(0);
-    boolean zoned = Temporals.hasZone(compared);
-
-    boolean byTime = type.isTemporal() || (zoned && isTime() && place.has(Trait.COMPARED));
-    TimeCollation collation = dropsZone && zoned ? settings.storedZone() : collation(zoned, oid);
-    return new Argument(
-        forms, "", null, byTime ? new Argument.Time(compared, collation.clause()) : null);
-  }
-
-  /** PostgreSQL reads a time without a zone in the session's. */
-  private TimeCollation collation(boolean zoned, int oid) {
-    SqlType type = place.type();
-    if (!zoned) {
-      boolean utc =
-          (settings.readsAsPostgres() && type != SqlType.DATE)
-              || (type == SqlType.TIMESTAMPTZ && !settings.hasOwnZone());
-      return utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL;
-    } else if (type == SqlType.TIMESTAMPTZ
-        || place.has(Trait.MEETS_UTC)
-        || (oid == Parameters.TIMESTAMPTZ && !settings.hasOwnZone())) {
-      return TimeCollation.TROUPE_TIME_UTC;
-    }
-    boolean isDay = type == SqlType.DATE && settings.storedZone() == TimeCollation.TROUPE_TIME_UTC;
-    return isDay ? TimeCollation.TROUPE_TIME_LOCAL : settings.storedZone();
+    return Argument.ofForms(forms);
   }
 }

@@ -257,9 +257,7 @@ final class Runner {
     steps.await(
         session.describe(query),
         table -> {
-          copy =
-              new CopyIn(
-                  wanted, table.columns(), session, steps, maxLineBytes, variables.timeoutMillis());
+          copy = new CopyIn(wanted, table.columns(), session, steps, maxLineBytes, variables);
           replies.copyIn(table.columns().size());
         });
   }

@@ -39,12 +39,12 @@ final class Statement {
   }
 
   /** One without parameters, which is not compiled before it runs. */
-  static Statement untyped(String text) {
+  static Statement untyped(String text, Variables variables) {
     return new Statement(
         text,
         Translation.of(text),
         new ParameterTypes(
-            new int[0], Map.of(), Literals.NONE, Signature.UNKNOWN, () -> TypeSettings.PRINTED),
+            new int[0], Map.of(), Literals.NONE, Signature.UNKNOWN, variables::types),
         new ResultTypes(Signature.UNKNOWN, TypeSettings.PRINTED));
   }
 

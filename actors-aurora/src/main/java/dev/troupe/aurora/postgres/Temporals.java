@@ -1,15 +1,15 @@
 package dev.troupe.aurora.postgres;
 
-import static dev.troupe.aurora.types.TimeCollation.FORM;
-import static java.time.format.DateTimeFormatter.ISO_LOCAL_TIME;
+import static dev.troupe.aurora.types.TimeText.EPOCH;
+import static dev.troupe.aurora.types.TimeText.FORM;
+import static dev.troupe.aurora.types.TimeText.UTC;
 import static java.time.temporal.ChronoUnit.MICROS;
 
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeText;
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -23,10 +23,8 @@ import java.util.stream.Stream;
  * Converts dates and times between PostgreSQL's forms and the text that SQLite's functions read.
  */
 final class Temporals {
-  private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
   private static final LocalDateTime FIRST = LocalDateTime.of(1, 1, 1, 0, 0);
   private static final LocalDateTime LAST = FIRST.withYear(10_000).minus(1, MICROS);
-  private static final String UTC = "+00:00";
 
   /** Further spellings that PostgreSQL reads. Go adds the zone's name to its offset. */
   private static final Pattern LOOSE =
@@ -39,12 +37,9 @@ final class Temporals {
 
   /** A date or a time in {@code FORM}; empty if the text is none. */
   static Optional<String> respelled(String text, SqlType type) {
-    if (text.matches("(?i)-?infinity") && type != SqlType.TIME) {
-      return Optional.of(text(text.startsWith("-") ? FIRST : LAST, type));
-    }
     try {
       return Optional.of(FORM.matcher(text).matches() ? text : inForm(text))
-          .filter(it -> parse(it, type, true).isPresent());
+          .filter(it -> parse(it, type).isPresent());
     } catch (DateTimeException noSuchDayOrZone) {
       return Optional.empty();
     }
@@ -112,51 +107,30 @@ final class Temporals {
     return form.matches() && form.group("zone") != null;
   }
 
-  /** As PostgreSQL's cast, which drops the parts that the type lacks. */
+  /** As PostgreSQL's cast, but that the engine gives a TIMESTAMPTZ the session's zone. */
   static String convert(String text, SqlType type) {
-    return respelled(text, type)
-        .flatMap(it -> parse(it, type, type == SqlType.TIMESTAMPTZ))
-        .map(it -> text(it, type))
-        .orElseThrow(() -> new PgError("22007", "a " + type + " must be written as in ISO 8601"));
+    TimeText it =
+        respelled(text, type)
+            .flatMap(TimeText::parse)
+            .orElseThrow(
+                () -> new PgError("22007", "a " + type + " must be written as in ISO 8601"));
+    return type == SqlType.TIMESTAMPTZ && it.zone() != null
+        ? TimeText.of(it.utc(ZoneOffset.UTC), type)
+        : TimeText.of(it.local(), type == SqlType.TIMESTAMPTZ ? SqlType.TIMESTAMP : type);
   }
 
   /** A stored value as this type, unless it is none or would lose a part. */
   static Optional<LocalDateTime> stored(Object value, SqlType type) {
-    if (!(value instanceof String text)) {
-      return Optional.empty();
-    }
+    Optional<TimeText> read = value instanceof String text ? parse(text, type) : Optional.empty();
     return switch (type) {
-      case DATE -> parse(text, type, false).filter(it -> it.toLocalTime().toNanoOfDay() == 0);
-      case TIME -> parse(text, type, false).filter(it -> text.charAt(2) == ':');
-      default -> parse(text, type, text.indexOf(':') == "2000-01-01 00".length());
+      case DATE -> read.map(TimeText::local).filter(it -> it.toLocalTime().toNanoOfDay() == 0);
+      case TIME -> read.filter(it -> !it.hasDay()).map(TimeText::local);
+      default -> read.map(it -> it.hasTime() ? it.utc(ZoneOffset.UTC) : it.local());
     };
   }
 
-  private static Optional<LocalDateTime> parse(String text, SqlType type, boolean toUtc) {
-    Matcher form = FORM.matcher(text);
-    if (!form.matches() || form.group(type == SqlType.TIME ? "time" : "date") == null) {
-      return Optional.empty();
-    }
-    String date = form.group("date");
-    String time = form.group("time");
-    String zone = toUtc ? form.group("zone") : null;
-    try {
-      return Optional.of(
-          (type == SqlType.TIME ? EPOCH.toLocalDate() : LocalDate.parse(date))
-              .atTime(time == null ? LocalTime.MIDNIGHT : LocalTime.parse(time))
-              .minusSeconds(zone == null ? 0 : ZoneOffset.of(zone).getTotalSeconds()));
-    } catch (DateTimeException noSuchDay) {
-      return Optional.empty();
-    }
-  }
-
-  static String text(LocalDateTime value, SqlType type) {
-    String time = ISO_LOCAL_TIME.format(value);
-    return switch (type) {
-      case DATE -> value.toLocalDate().toString();
-      case TIME -> time;
-      default -> value.toLocalDate() + " " + time + (type == SqlType.TIMESTAMPTZ ? UTC : "");
-    };
+  private static Optional<TimeText> parse(String text, SqlType type) {
+    return TimeText.parse(text).filter(it -> it.suits(type));
   }
 
   /** Days for a date, and otherwise microseconds, since the year 2000. */
@@ -170,13 +144,13 @@ final class Temporals {
   static String ofBinary(long count, SqlType type) {
     long infinity = type == SqlType.DATE ? Integer.MAX_VALUE : Long.MAX_VALUE;
     if (count == infinity || count == ~infinity) { // asyncpg's form of Python's max and min
-      return text(count > 0 ? LAST : FIRST, type);
+      return TimeText.of(count > 0 ? LAST : FIRST, type);
     }
     LocalDateTime value = type == SqlType.DATE ? EPOCH.plusDays(count) : EPOCH.plus(count, MICROS);
     if (value.isBefore(FIRST) || value.isAfter(LAST)) {
       throw new PgError("22008", "SQLite's dates have the years 1 to 9999");
     }
-    return text(value, type);
+    return TimeText.of(value, type);
   }
 
   /** A zone as SQLite reads it. */

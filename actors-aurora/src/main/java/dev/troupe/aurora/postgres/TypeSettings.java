@@ -1,17 +1,23 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.types.TimeCollation;
+import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.Declarations.StoredZone;
+import dev.troupe.aurora.types.SqlType;
+import java.time.ZoneOffset;
+import java.util.List;
 
 /**
  * A session's settings for types.
  *
  * @param dates the value of {@code postgres_types}
- * @param storedZone the collation for a time with a zone and a stored one without
- * @param zone the one that the client has named; empty for UTC
+ * @param session what the engine must know of the session
  */
-record TypeSettings(Style style, String dates, TimeCollation storedZone, String zone) {
+record TypeSettings(Style style, String dates, Declarations session) {
   static final TypeSettings PRINTED =
-      new TypeSettings(Style.PRINTED, "off", TimeCollation.TROUPE_TIME_UTC, "");
+      new TypeSettings(
+          Style.PRINTED,
+          "off",
+          new Declarations(StoredZone.CHECKED, ZoneOffset.UTC, false, List.of()));
 
   /** The values of {@code type_style}. */
   enum Style {
@@ -30,20 +36,12 @@ record TypeSettings(Style style, String dates, TimeCollation storedZone, String 
 
   /** Whether dates, times and UUIDs have PostgreSQL's types, as parameters and as results. */
   boolean postgresTypes() {
-    return readsAsPostgres() || (style == Style.NUMERIC && dates.equals("auto"));
+    return dates.equals("on") || (style == Style.NUMERIC && dates.equals("auto"));
   }
 
-  /** Whether a TIMESTAMP drops a zone, and is in UTC. Only the client's own setting says so. */
-  boolean readsAsPostgres() {
-    return dates.equals("on");
-  }
-
-  boolean hasOwnZone() {
-    return !zone.isEmpty();
-  }
-
-  TypeSettings withPostgresTypes() {
-    return new TypeSettings(style, "on", storedZone, zone);
+  Declarations declarations(List<SqlType> parameters) {
+    return new Declarations(
+        session.storedZone(), session.zone(), session.checksTypes(), parameters);
   }
 
   /** Whether results that are dates or timestamps have their types. */

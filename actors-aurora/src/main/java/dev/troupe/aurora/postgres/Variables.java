@@ -1,12 +1,15 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.types.TimeCollation;
+import dev.troupe.aurora.expressions.Declarations;
+import dev.troupe.aurora.expressions.Declarations.StoredZone;
+import dev.troupe.aurora.expressions.SessionZone;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,9 +34,6 @@ final class Variables {
   private static final String TRUE = "on|t|true|y|yes|1";
   private static final String FALSE = "off|f|false|n|no|0";
   private static final String TIMEOUT = "statement_timeout";
-  private static final Pattern UTC =
-      Pattern.compile(
-          "(?i)Z|LOCAL|(Etc/)?(UTC|GMT)([+-]?0+)?|(INTERVAL)?[+-]?0+(:00)?(HOURTOMINUTE)?");
   private static final int MAX_LENGTH = 256;
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|h|)");
 
@@ -82,6 +82,7 @@ final class Variables {
   private final Map<String, String> values = new HashMap<>();
   private final RefusedSettings refused = new RefusedSettings();
   private final Replies replies;
+  private final BooleanSupplier checksTypes;
 
   /** What the client chose when it connected, and what RESET returns to. */
   private Map<String, String> atStart;
@@ -91,7 +92,8 @@ final class Variables {
   private String user;
   private String database;
 
-  Variables(Replies replies) {
+  Variables(Replies replies, BooleanSupplier checksTypes) {
+    this.checksTypes = checksTypes;
     this.replies = replies;
   }
 
@@ -108,35 +110,29 @@ final class Variables {
     user = wanted.getOrDefault("user", "");
     database = wanted.getOrDefault("database", user);
     LoginDefaults.of(wanted).forEach(values::putIfAbsent);
-    if (!get(STYLE).equals("jdbc") && foreignZone().isPresent()) {
-      replies.warning("01000", "the engine's time zone is UTC, and cannot be changed");
-    }
     atStart = Map.copyOf(values);
     KNOWN.keySet().forEach(this::changed);
   }
 
   String get(String name) {
-    String initial = known(name).initial();
-    return name.equals(ZONE) && foreignZone().isPresent()
-        ? initial
-        : values.getOrDefault(name, initial);
+    return values.getOrDefault(name, known(name).initial());
   }
 
-  /** The zone that the client has asked for, unless it is the engine's. */
-  Optional<String> foreignZone() {
-    return Optional.ofNullable(values.get(ZONE)).filter(it -> !UTC.matcher(it).matches());
+  ZoneId zone() {
+    return types().session().zone();
   }
 
   TypeSettings types() {
-    if (types == null) {
-      TimeCollation storedZone =
-          switch (get(STORED_ZONE)) {
-            case "utc" -> TimeCollation.TROUPE_TIME_UTC;
-            case "local" -> TimeCollation.TROUPE_TIME_LOCAL;
-            default -> TimeCollation.TROUPE_TIME_CHECKED;
-          };
+    if (types == null || types.session().checksTypes() != checksTypes.getAsBoolean()) {
+      String stored = get(STORED_ZONE).replace("unknown", "checked").toUpperCase(Locale.ROOT);
       var style = TypeSettings.Style.valueOf(get(STYLE).toUpperCase(Locale.ROOT));
-      types = new TypeSettings(style, get(TYPES), storedZone, foreignZone().orElse(""));
+      ZoneId zone = SessionZone.of(get(ZONE)).orElseThrow();
+      types =
+          new TypeSettings(
+              style,
+              get(TYPES),
+              new Declarations(
+                  StoredZone.valueOf(stored), zone, checksTypes.getAsBoolean(), List.of()));
     }
     return types;
   }
@@ -179,11 +175,6 @@ final class Variables {
 
   private void apply(Command.SetVariable set) {
     types = null;
-    // A login may name any zone, because pgjdbc sends its JVM's unasked.
-    if (ZONE.equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
-      values.put(ZONE, checked(known(ZONE), set.value())); // for a client that goes on
-      throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");
-    }
     for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {
       Variable variable = known(name);
       values.put(
@@ -247,7 +238,13 @@ final class Variables {
               ? "ISO, DMY"
               : lower.contains("ymd") ? "ISO, YMD" : variable.initial();
       case "TimeZone" ->
-          UTC.matcher(value).matches() && !value.matches("Etc/.*|GMT") ? "UTC" : value;
+          SessionZone.of(value)
+              .map(SessionZone::name)
+              .orElseThrow(
+                  () ->
+                      new PgError(
+                          "22023",
+                          "no such time zone: " + value + "; write one such as Europe/Berlin"));
       case "search_path" -> value.replaceAll("(?<!\")\\$user", "\"$0\"");
       case TIMEOUT -> duration(millis(lower));
 

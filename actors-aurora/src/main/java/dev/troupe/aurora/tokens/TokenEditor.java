@@ -23,6 +23,7 @@ public final class TokenEditor {
 
   private final String sql;
   private final SortedMap<Integer, String> replacements = new TreeMap<>();
+  private final SortedMap<Integer, String> suffixes = new TreeMap<>();
   private final int[] starts;
   private final int[] ends;
   private Map<Integer, Integer> partners;
@@ -150,16 +151,27 @@ public final class TokenEditor {
   public void replace(int first, int last, String text) {
     IntStream.rangeClosed(first, last).forEach(at -> replacements.put(at, ""));
     replacements.put(first, " " + text + " ");
+    suffixes.subMap(first, last).clear();
+  }
+
+  /** Puts a text between a token and the next one, where a replacement of either leaves it. */
+  public void append(int at, String text) {
+    suffixes.put(at, " " + text.strip());
   }
 
   /** The statement with its replacements. */
   public String edited() {
-    return size() == 0 ? sql : edited(0, size() - 1, Map.of());
+    return size() == 0
+        ? sql
+        : edited(0, size() - 1, Map.of()) + suffixes.getOrDefault(size() - 1, "");
   }
 
   /** A part of the statement, with some further tokens replaced. Both ends are included. */
   public String edited(int first, int last, Map<Integer, String> further) {
     SortedMap<Integer, String> all = new TreeMap<>(replacements.subMap(first, last + 1));
+    suffixes
+        .subMap(first, last)
+        .forEach((at, text) -> all.put(at, all.getOrDefault(at, text(at)) + text));
     further.forEach((at, text) -> all.put(at, " " + text + " "));
     StringBuilder out = new StringBuilder();
     int copied = starts[first];

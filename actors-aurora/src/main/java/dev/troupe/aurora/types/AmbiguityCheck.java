@@ -1,8 +1,12 @@
 package dev.troupe.aurora.types;
 
 import dev.troupe.aurora.SqlException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Fails a running statement whose answer depends on a type or a zone that nobody has stated. */
 public final class AmbiguityCheck {
@@ -16,11 +20,13 @@ public final class AmbiguityCheck {
   public static final int NUMBER = 2;
 
   private final Map<Integer, Integer> readings = new HashMap<>();
+  private final Map<ZoneOffset, LocalDateTime> offsets = new TreeMap<>();
   private String refusal;
 
   /** Begins a statement. */
   public void reset() {
     readings.clear();
+    offsets.clear();
     refusal = null;
   }
 
@@ -36,28 +42,24 @@ public final class AmbiguityCheck {
     }
   }
 
-  /** Compares two texts in UTF-8. A collation has no way to fail by itself. */
-  public int compare(TimeCollation collation, byte[] left, byte[] right) {
-    return collation.compare(
-        left,
-        right,
-        collation == TimeCollation.TROUPE_TIME_TEXT ? this::sortsTwoWays : this::lacksZone);
+  /**
+   * Notes a TIMESTAMP whose offset is dropped. The times of one place keep their order without it,
+   * but those of several places may have been meant as moments.
+   */
+  public void written(TimeText time) {
+    if (time.zone() != null
+        && offsets.putIfAbsent(time.zone(), time.local()) == null
+        && offsets.size() > 1
+        && ZoneId.getAvailableZoneIds().stream().map(ZoneId::of).noneMatch(this::hasOffsets)) {
+      refusal =
+          "a TIMESTAMP has the offsets %s; SET stored_time_zone = utc to compare the moments, or = local to ignore offsets as PostgreSQL does"
+              .formatted(offsets.keySet());
+    }
   }
 
-  private void sortsTwoWays(String both) {
-    refusal =
-        "'"
-            + both
-            + "' sort otherwise as text than as times, and the column is text;"
-            + " CAST it, as CAST(value AS TEXT) or CAST(value AS TIMESTAMPTZ)";
-  }
-
-  private void lacksZone(String time) {
-    refusal =
-        "the stored time '"
-            + time
-            + "' has no zone, and the answer depends on it;"
-            + " SET stored_time_zone = utc if CURRENT_TIMESTAMP wrote it, or = local if it is the client's time";
+  private boolean hasOffsets(ZoneId zone) {
+    return offsets.entrySet().stream()
+        .allMatch(it -> zone.getRules().isValidOffset(it.getValue(), it.getKey()));
   }
 
   /** Throws if the statement has met an ambiguity. The caller must then roll its writes back. */

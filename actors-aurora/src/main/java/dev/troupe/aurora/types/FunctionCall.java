@@ -108,11 +108,7 @@ record FunctionCall(Instruction op) {
 
   /** The traits of a parameter that is compared with its result. */
   Set<Trait> lends() {
-    return switch (name()) {
-      case "datetime", "current_timestamp" -> Set.of(Trait.MOMENT, Trait.MEETS_UTC);
-      case "date", "current_date" -> Set.of(Trait.MOMENT);
-      default -> Set.of();
-    };
+    return name().matches("date(time)?|current_(date|timestamp)") ? Set.of(Trait.MOMENT) : Set.of();
   }
 
   private char letter(int word, int index) {

@@ -35,7 +35,8 @@ public enum SqlType {
       return TEXT;
     } else if (has(name, "BLOB", "BYTEA", "BINARY")) {
       return BLOB;
-    } else if (has(name, "REAL", "FLOA", "DOUB", "NUMERIC", "DECIMAL")) {
+    } else if (has(name, "REAL", "FLOA", "DOUB", "NUMERIC", "DECIMAL")
+        || name.matches("DEC\\b.*")) {
       return REAL;
     } else if (has(name, "TIMESTAMP", "DATETIME")) {
       return has(name, "TZ", "WITH TIME") ? TIMESTAMPTZ : TIMESTAMP;

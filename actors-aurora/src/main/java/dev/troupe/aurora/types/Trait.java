@@ -6,7 +6,7 @@ public enum Trait {
   COMPARED,
   /** It is compared with a value whose type only the row shows. */
   MEETS_UNTYPED,
-  /** It is compared with a time that SQLite's clock writes, in UTC. */
+  /** It is compared with a column whose default is SQLite's clock, in UTC. */
   MEETS_UTC,
   /** A date function reads it, or it is compared with the result of one. */
   MOMENT,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Statements with their right answers, each of which leaves the tables as they were. */
@@ -41,20 +42,32 @@ record Cases(List<String> schema, List<Case> all) {
           "ts",
           Kind.INSTANT);
 
-  /** Where {@code check} is not empty, its rows count instead of the statement's. */
-  record Case(Step step, String check, List<String> wanted) {
+  /** Of several steps, the first that fails counts, or else the last. */
+  record Case(List<Step> own, List<String> wanted) {
     Stream<Step> steps() {
-      if (step.sql().startsWith("SELECT") && check.isEmpty()) {
-        return Stream.of(step);
-      }
-      return Stream.of(
-          plain("BEGIN"), step, plain(check.isEmpty() ? "SELECT 1" : check), plain("ROLLBACK"));
+      return isQuery()
+          ? own.stream()
+          : Stream.of(List.of(plain("BEGIN")), own, List.of(plain("ROLLBACK")))
+              .flatMap(List::stream);
+    }
+
+    private boolean isQuery() {
+      return own.size() == 1 && own.get(0).sql().startsWith("SELECT");
     }
 
     /** Takes the answers to its steps. */
     Answer answer(Iterator<Answer> answers) {
-      List<Answer> own = steps().map(it -> answers.next()).toList();
-      return own.get(own.size() == 1 ? 0 : check.isEmpty() || own.get(1).failed() ? 1 : 2);
+      List<Answer> all = steps().map(it -> answers.next()).toList();
+      return all.stream()
+          .filter(Answer::failed)
+          .findFirst()
+          .orElse(all.get(isQuery() ? 0 : own.size()));
+    }
+
+    String shown() {
+      return own.stream()
+          .map(it -> it.sql() + (it.arguments().isEmpty() ? "" : " " + it.arguments()))
+          .collect(Collectors.joining("; "));
     }
   }
 
@@ -92,17 +105,20 @@ record Cases(List<String> schema, List<Case> all) {
   }
 
   static Case parse(String line) {
-    String[] halves = (line + " => ").split(" => ", -1);
+    return new Case(Stream.of(line.split(" => ", -1)).map(Cases::step).toList(), List.of());
+  }
+
+  private static Step step(String text) {
     List<Argument> arguments = new ArrayList<>();
     String sql =
         PARAMETER
-            .matcher(halves[0])
+            .matcher(text)
             .replaceAll(
                 it -> {
                   arguments.add(new Argument(Kind.valueOf(it.group(1)), it.group(2)));
                   return "\\$" + arguments.size();
                 });
-    return new Case(new Step("cases", sql, arguments), halves[1], List.of());
+    return new Step("cases", sql, arguments);
   }
 
   private Cases answeredBySqlite() throws SQLException {
@@ -115,7 +131,7 @@ record Cases(List<String> schema, List<Case> all) {
       if (answer.failed()) {
         throw new IllegalStateException(it + ": " + answer.message());
       }
-      answered.add(new Case(it.step(), it.check(), answer.values()));
+      answered.add(new Case(it.own(), answer.values()));
     }
     return new Cases(schema, answered);
   }
@@ -129,11 +145,9 @@ record Cases(List<String> schema, List<Case> all) {
       List<String> wanted = new ArrayList<>();
       it.get("want")
           .forEach(row -> row.forEach(v -> wanted.add(v.isNull() ? "null" : "text " + v.asText())));
-      all.add(
-          new Case(
-              new Step("cases", it.get("sql").asText(), arguments),
-              it.get("check").asText(),
-              wanted));
+      Step step = new Step("cases", it.get("sql").asText(), arguments);
+      String check = it.get("check").asText();
+      all.add(new Case(check.isEmpty() ? List.of(step) : List.of(step, plain(check)), wanted));
     }
 
     return new Cases(Files.readAllLines(folder.resolve("setup.sql")), all);
@@ -161,7 +175,7 @@ record Cases(List<String> schema, List<Case> all) {
     List<String> wrong = new ArrayList<>();
     for (Case it : all) {
       Answer answer = it.answer(answers);
-      String shown = it.step().sql() + " " + it.step().arguments();
+      String shown = it.shown();
       if (answer.failed()) {
         refused.add(shown + ": " + answer.message().strip());
       } else if (!byValue(answer.values()).equals(byValue(it.wanted()))) {

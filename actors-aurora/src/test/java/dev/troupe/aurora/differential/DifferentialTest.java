@@ -3,6 +3,7 @@ package dev.troupe.aurora.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.AuroraNode;
+import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.differential.Work.Step;
 import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.postgres.PostgresPort;
@@ -138,7 +139,8 @@ class DifferentialTest {
 
     assertThat(JdbcClient.run("jdbc:" + sqlUrl, work))
         .map(it -> it.failed() ? it.state() : String.join(", ", it.values()))
-        .containsExactly("text UTC", "text 12:00:00, text utc", "0A000", "", "text 12:00:00");
+        .containsExactly(
+            "text " + Work.ZONE, "text 12:00:00, text utc", "0A000", "", "text 12:00:00");
   }
 
   static Stream<String> drivers() {
@@ -181,11 +183,13 @@ class DifferentialTest {
   @MethodSource("threeDrivers")
   @Timeout(3600)
   void typedExpressionsGivePostgresAnswerOrAreRefused(String driver) throws Exception {
-    TypedStatements generator = new TypedStatements(SEED + driver.hashCode());
+    TypedStatements generator = new TypedStatements(SEED + driver.hashCode(), postgres.url());
     TypedScore score = new TypedScore();
     int count = Integer.getInteger("differential.typed", 150);
-    for (int left = count; left > 0; left -= TypedStatements.ROUND) {
-      Cases cases = generator.round(Math.min(left, TypedStatements.ROUND));
+    int each = Math.min(count / 2, TypedStatements.ROUND);
+    for (int round = 0; round * each < count; round++) {
+      Cases cases = generator.round(each);
+      load(generator, String.join(";", cases.schema()) + ";", round % 2 == 1);
       List<Step> work =
           Stream.concat(cases.schema().stream().map(Cases::plain), cases.steps().stream()).toList();
       score.add(cases, run(driver, sqlUrl, work), run(driver, postgres.url(), work));
@@ -195,6 +199,28 @@ class DifferentialTest {
     Files.write(Path.of("target", "different-typed-" + driver + ".txt"), score.different);
     assertThat(score.different.stream().limit(3)).isEmpty();
     assertThat(score.equal).isGreaterThan(count * 6 / 10);
+  }
+
+  private static void load(TypedStatements generator, String session, boolean unchecked)
+      throws SQLException {
+    List<String> schema = generator.all("schema");
+    execute(postgres.url(), session + String.join(";", schema));
+    for (String sql : schema) {
+      if (unchecked && sql.startsWith("CREATE TABLE")) {
+        inPlainSqlite(sql);
+      } else {
+        execute(sqlUrl, session + sql);
+      }
+    }
+    if (unchecked) {
+      generator.all("respell").forEach(DifferentialTest::inPlainSqlite);
+    }
+  }
+
+  private static void inPlainSqlite(String sql) {
+    try (SqlSession plain = cluster.on("n1", AuroraNode::get).client().session()) {
+      plain.execute(sql).toCompletableFuture().join();
+    }
   }
 
   /** So run.py adapts such arguments of the cases, as an asyncpg program must for either server. */
@@ -223,7 +249,7 @@ class DifferentialTest {
   private static void judge(String driver, String name, Cases cases, double leastRight)
       throws Exception {
     if (LOADED.add(cases.schema())) {
-      execute(sqlUrl, String.join(";", cases.schema()));
+      cases.schema().forEach(DifferentialTest::inPlainSqlite);
     }
     Cases.Score score = cases.score(run(driver, sqlUrl, cases.steps()));
     System.out.printf(
@@ -242,7 +268,7 @@ class DifferentialTest {
   void goScansTimestampsWithoutAnOption(String driver) throws Exception {
     List<Step> work =
         Stream.of(
-                "CREATE TABLE IF NOT EXISTS noon (at TIMESTAMP)",
+                "CREATE TABLE IF NOT EXISTS noon (at TIMESTAMPTZ)",
                 "INSERT INTO noon VALUES ('2024-03-01 12:00:00 +0100')",
                 "SELECT at FROM noon LIMIT 1")
             .map(Cases::plain)

@@ -32,19 +32,14 @@ final class TypedScore {
     assertThat(theirs.subList(0, schema)).noneMatch(Answer::failed);
     Iterator<Answer> ourRest = ours.listIterator(schema);
     Iterator<Answer> theirRest = theirs.listIterator(schema);
-    cases.all().forEach(it -> add(it, it.answer(ourRest), it.answer(theirRest)));
+    cases
+        .all()
+        .forEach(it -> add(cases.schema().get(0), it, it.answer(ourRest), it.answer(theirRest)));
   }
 
-  private void add(Cases.Case it, Answer our, Answer their) {
+  private void add(String session, Cases.Case it, Answer our, Answer their) {
     String shown =
-        "%s %s gives %s, and PostgreSQL %s"
-            .formatted(
-                it.step().sql(),
-                it.step().arguments().stream()
-                    .map(each -> each.kind() + " " + each.text())
-                    .toList(),
-                show(our),
-                show(their));
+        "%s: %s gives %s, and PostgreSQL %s".formatted(session, it.shown(), show(our), show(their));
     if (our.failed() && REMEDY.matcher(our.message()).find()) {
       refused.add(shown);
     } else if (our.failed() && our.state().equals(their.state())) {

@@ -91,7 +91,7 @@ public final class EchoAurora implements Aurora {
     }
 
     private String bare(String sql) {
-      return sql.replaceFirst("^/\\*troupe .*?\\*/", "");
+      return sql.replaceFirst("^/\\*troupe .*?\\*/(/\\*7\\*/)?", "");
     }
 
     private List<SqlColumn> columns(String sql) {

@@ -26,7 +26,7 @@ class ConnectionTest {
 
   @BeforeEach
   void open() throws IOException {
-    shared = PortState.of(aurora, new Users(), Ports.settings(""));
+    shared = PortState.of(aurora, new Users(), Ports.settings(""), () -> true);
   }
 
   private byte[] talk(byte[] sent, Random cuts) {

@@ -1,7 +1,9 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.net.users.Users;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -24,7 +26,9 @@ abstract class OnePort {
   @BeforeAll
   void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
+    port =
+        new PostgresPort(
+            PortState.of(aurora.client(), new Users(), Ports.settings(""), () -> true), 0);
     db = PostgresPortTest.connect(port, "db");
   }
 
@@ -33,6 +37,27 @@ abstract class OnePort {
     db.close();
     port.close();
     aurora.close();
+  }
+
+  /** Runs a script as Hrana would, or as an import or an earlier release has left its tables. */
+  List<Object> inPlainSqlite(String script) {
+    return behind("", script);
+  }
+
+  /** Passes the port, and puts a comment before each statement. */
+  List<Object> behind(String comment, String script) {
+    List<Object> values = new ArrayList<>();
+    try (SqlSession session = aurora.client().session()) {
+      for (Tokens in = new Tokens(script); in.hasStatement(); ) {
+        session
+            .execute(comment + in.takeStatement())
+            .toCompletableFuture()
+            .join()
+            .rows()
+            .forEach(values::addAll);
+      }
+    }
+    return values;
   }
 
   /** Sends the arguments without types, and gives the values of all rows. */

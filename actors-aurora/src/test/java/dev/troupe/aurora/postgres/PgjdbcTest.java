@@ -47,7 +47,9 @@ class PgjdbcTest {
   @BeforeAll
   static void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
+    port =
+        new PostgresPort(
+            PortState.of(aurora.client(), new Users(), Ports.settings(""), () -> true), 0);
   }
 
   @AfterAll
@@ -173,7 +175,13 @@ class PgjdbcTest {
 
   @Test
   void aValueOfAnotherTypeIsNeverBentToItsColumn() throws SQLException {
-    sql.execute("CREATE TABLE child (i INTEGER); INSERT INTO child VALUES (1), (1.5), ('x')");
+    aurora
+        .client()
+        .session()
+        .execute("CREATE TABLE child (i INTEGER)")
+        .toCompletableFuture()
+        .join();
+    sql.execute("INSERT INTO child VALUES (1), (1.5), ('x')");
     assertThat(values("SELECT i FROM child")).containsExactly("1", "1.5", "x");
 
     PreparedStatement one = db.prepareStatement("SELECT i FROM child WHERE rowid = ?");

@@ -33,7 +33,8 @@ class PostgresPortTest {
   private final EchoAurora aurora = new EchoAurora();
 
   private PostgresPort open(String settings) throws IOException {
-    return new PostgresPort(aurora, new Users(), Ports.settings(settings), 0);
+    return new PostgresPort(
+        PortState.of(aurora, new Users(), Ports.settings(settings), () -> true), 0);
   }
 
   static Connection connect(PostgresPort port, String rest) throws SQLException {
@@ -109,7 +110,11 @@ class PostgresPortTest {
         Connection client = connect(port, "db")) {
       assertState("53300", () -> connect(port, "db").close());
       assertThatThrownBy(
-              () -> new PostgresPort(aurora, new Users(), Ports.settings(""), port.port()).close())
+              () ->
+                  new PostgresPort(
+                          PortState.of(aurora, new Users(), Ports.settings(""), () -> true),
+                          port.port())
+                      .close())
           .isInstanceOf(BindException.class);
 
       Statement statement = client.createStatement();

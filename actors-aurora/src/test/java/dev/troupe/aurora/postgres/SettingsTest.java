@@ -38,7 +38,9 @@ class SettingsTest {
   @BeforeAll
   static void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
+    port =
+        new PostgresPort(
+            PortState.of(aurora.client(), new Users(), Ports.settings(""), () -> true), 0);
     try (Connection db = connect(port, "db")) {
       db.createStatement()
           .execute(
@@ -113,7 +115,7 @@ class SettingsTest {
       assertState("25P01", () -> sql.execute("SET TRANSACTION READ ONLY"));
       assertState("22023", () -> sql.execute("SET search_path = tenant"));
       assertState("22023", () -> sql.execute("SET extra_float_digits = -3"));
-      assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Tokyo'"));
+      assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Nowhere'"));
       sql.execute("SET TIME ZONE 'UTC'; SET TIME ZONE INTERVAL '+00:00' HOUR TO MINUTE");
       sql.execute("SET search_path = \"$user\", public; SET client_min_messages = error; COMMIT");
 
@@ -167,7 +169,7 @@ class SettingsTest {
         Statement sql = db.createStatement()) {
       sql.execute("SET TIME ZONE 'UTC'; SET default_transaction_read_only = true");
       assertState("42704", () -> sql.execute("SET lock_timeout = 0"));
-      assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Tokyo'"));
+      sql.execute("SET TIME ZONE 'Asia/Tokyo'");
 
       assertState("0A000", () -> sql.execute("SELECT time('12:00', 'localtime')"));
       assertState("25006", () -> sql.execute("DELETE FROM child"));

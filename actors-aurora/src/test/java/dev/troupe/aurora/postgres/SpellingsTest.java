@@ -31,10 +31,10 @@ import org.postgresql.PGConnection;
 class SpellingsTest extends OnePort {
   @BeforeEach
   void fill() throws SQLException {
-    run(
+    run("RESET ALL; DROP TABLE IF EXISTS t; DROP VIEW IF EXISTS v");
+    inPlainSqlite(
         """
-        RESET ALL; DROP TABLE IF EXISTS t; DROP VIEW IF EXISTS v;
-        CREATE TABLE t (id INT, day DATE, at TIMESTAMP, opens TIME, ok BOOLEAN DEFAULT 'true',
+        CREATE TABLE t (id INT, day DATE, at TIMESTAMP, opens TIME, ok BOOLEAN DEFAULT 1,
           u UUID UNIQUE, b BLOB, s TEXT);
         INSERT INTO t VALUES
           (1, '2024-03-01', '2024-03-01 00:00:00', '09:00:00', 1, 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11', x'6162', 'no'),
@@ -93,6 +93,7 @@ class SpellingsTest extends OnePort {
 
   @Test
   void aTruthValueIsStoredAsANumber() throws SQLException {
+    run("ALTER TABLE t DROP ok; ALTER TABLE t ADD ok BOOLEAN DEFAULT 'true'");
     assertThat(
             run("INSERT INTO t (id, ok) VALUES (?, ?) RETURNING quote(id) || quote(ok)", "t", "f"))
         .containsExactly("10");
@@ -152,14 +153,14 @@ class SpellingsTest extends OnePort {
   }
 
   @Test
-  void aTimeInAColumnOfTextIsOrderedByItsTypeOrRefused() throws SQLException {
+  void aTimeInAColumnOfTextIsOrderedByItsType() throws SQLException {
     String ten = "2024-03-01 10:00:00 +0100";
     String earlier = "SELECT id FROM t WHERE s < ";
     run("UPDATE t SET s = iif(id = 1, '2024-03-01 08:30:00', '2024-03-01 09:30:00')");
     PreparedStatement declared = db.prepareStatement("DELETE FROM t WHERE s < ?");
     declared.setObject(1, OffsetDateTime.parse("2024-03-01T10:00+01:00"));
 
-    assertState("0A000", () -> run(earlier + "'" + ten + "'"));
+    assertThat(run(earlier + "'" + ten + "'")).containsExactly(1L, 2L);
     assertThat(run(earlier + "'2024-03-01 09:00:00Z'")).containsExactly(1L);
     assertThat(run(earlier + "'2024-03-01T09:00:00Z'")).containsExactly(1L, 2L);
     assertThat(run(earlier + "CAST('" + ten + "' AS TEXT)")).containsExactly(1L, 2L);
@@ -210,7 +211,7 @@ class SpellingsTest extends OnePort {
   void aLiteralFindsTheRowThatHasItsText(String column, String text) throws SQLException {
     String literal = "'" + text + "'";
     String select = "SELECT id FROM t WHERE id = 3 AND " + column;
-    run("INSERT INTO t (id, " + column + ") VALUES (3, " + literal + " || '')");
+    inPlainSqlite("INSERT INTO t (id, " + column + ") VALUES (3, " + literal + ")");
 
     assertThat(run(select + " = " + literal)).containsExactly(3L);
     assertThat(run(select + " IN (" + literal + ")")).containsExactly(3L);
@@ -247,7 +248,7 @@ class SpellingsTest extends OnePort {
   }
 
   @ParameterizedTest
-  @CsvSource({"b, \\x07", "at, 2024-03-05 10:00:00+01", "day, 2024-03-05 +01"})
+  @CsvSource({"b, \\x07"})
   void theSchemaMissesNoConvertedLiteral(String column, String text) throws Exception {
     String condition = column + " = '" + text + "'";
     String insert = "INSERT INTO t (id, " + column + ") VALUES (3, '" + text + "')";
@@ -269,7 +270,7 @@ class SpellingsTest extends OnePort {
 
   @Test
   void aTriggerThatWouldMissTheDefaultIsRefused() throws SQLException {
-    run("DELETE FROM t");
+    run("DROP TABLE t; CREATE TABLE t (ok BOOLEAN DEFAULT 'true')");
 
     assertState(
         "42P18",
@@ -277,7 +278,7 @@ class SpellingsTest extends OnePort {
   }
 
   @ParameterizedTest
-  @CsvSource({"ok, false", "at, 2024-03-05 10:00:00", "day, 2024-03-05"})
+  @CsvSource({"ok, false", "day, 2024-03-05"})
   void anUpsertNamesItsPartialIndex(String column, String text) throws SQLException {
     String condition = " WHERE " + column + " = '" + text + "'";
     String insert = "INSERT INTO t (id, s, " + column + ") VALUES (3, 'x', '" + text + "')";
@@ -334,7 +335,7 @@ class SpellingsTest extends OnePort {
             .execute("DELETE FROM t WHERE json_array(id) ->> 0 = $1", "1")
             .query(
                 "DELETE FROM t WHERE at = '2024-03-05 10:00:00' AND CAST(at AS TEXT) || day || ok || quote(b) || s"
-                    + " = '2024-03-05 10:00:00+01:002024-03-051X''07''007'")
+                    + " = '2024-03-05 10:00:002024-03-051X''07''007'")
             .execute("SELECT json_array($1)", "7")
             .sync()
             .add('X');

@@ -31,13 +31,13 @@ class ValuesTest extends OnePort {
   /** Rows 1 and 2 have the same values, in the old form and in the new. */
   @BeforeEach
   void fill() throws SQLException {
-    run(
+    run("RESET ALL; DROP TABLE IF EXISTS t");
+    inPlainSqlite(
         """
-        RESET ALL; DROP TABLE IF EXISTS t;
         CREATE TABLE t (id INT, day DATE, at TIMESTAMP, ok BOOLEAN, b BINARY(16), v, UNIQUE (id, day));
-        INSERT INTO t VALUES (1, '2024-01-02 +01' || '', '2024-01-02 03:04:05+01' || '', 'true' || '', x'00ff', 7),
+        INSERT INTO t VALUES (1, '2024-01-02 +01', '2024-01-02 03:04:05+01', 'true', x'00ff', 7),
           (2, '2024-01-02', '2024-01-02 03:04:05+01:00', 1, NULL, '7'),
-          (3, '2024-01-03 +01' || '', '2024-01-02 03:04:05.5+01' || '', 'false' || '', NULL, x'00')
+          (3, '2024-01-03 +01', '2024-01-02 03:04:05.5+01', 'false', NULL, x'00')
         """);
   }
 
@@ -81,7 +81,7 @@ class ValuesTest extends OnePort {
           at < ?                                  | [1]          | true
           ? < e.at                                | [4, 5]       | true
           at = ?                                  | [2, 3]       | true
-          at IN (?, ?, ?)                         | [2, 3]       | true
+          at IN (?, ?, ?)                         | [2, 3]       | false
           at BETWEEN ? AND datetime('9999-01-01') | [2, 3, 4, 5] | true
           (at, id) > (?, 2)                       | [3, 4, 5]    | true
           at <= ?::timestamptz                    | [1, 2, 3]    | true
@@ -95,7 +95,7 @@ class ValuesTest extends OnePort {
           """)
   void timestampsAreComparedByTheirTime(String condition, String ids, boolean indexed)
       throws SQLException {
-    run(
+    inPlainSqlite(
         """
         DROP TABLE IF EXISTS e; CREATE TABLE e (id INT, at DATETIME DEFAULT CURRENT_TIMESTAMP);
         CREATE INDEX e_at ON e (at);
@@ -114,25 +114,6 @@ class ValuesTest extends OnePort {
       assertThat(run("EXPLAIN QUERY PLAN " + literal).toString())
           .containsPattern("SEARCH e .*e_at");
     }
-  }
-
-  @Test
-  void aStoredTimeWithoutAZoneIsRefusedWhereItsZoneDecides() throws SQLException {
-    run("UPDATE t SET at = '2024-01-02 03:04:05' WHERE id = 1");
-    String delete = "DELETE FROM t WHERE id = 1 AND at < ? RETURNING id";
-    for (String types : List.of("on", "off")) {
-      run("RESET ALL; SET postgres_types = " + types);
-      assertThat(run(delete, "2024-01-02 02:30:00+01")).isEmpty();
-      assertState("0A000", () -> run(delete, "2024-01-02 03:30:00+01"));
-      run("SET stored_time_zone = utc");
-      assertThat(run(delete, "2024-01-02 03:30:00+01")).isEmpty();
-    }
-    run("SET stored_time_zone = local");
-
-    assertThat(run("SELECT id FROM t WHERE at = ?", "2024-01-02T03:04:05.000+01:00"))
-        .containsExactly(1L, 2L);
-    assertThat(run("SELECT id FROM t WHERE day < ?", "2024-01-03T00:00:00.000-08:00"))
-        .containsExactly(1L, 2L);
   }
 
   @ParameterizedTest
@@ -164,10 +145,10 @@ class ValuesTest extends OnePort {
       quoteCharacter = '~',
       textBlock =
           """
-          at  | 2024-03-01 10:00:00 +0100         | '2024-03-01 10:00:00+01:00'
-          at  | 2024-03-01 10:00:00 +0100 CET     | '2024-03-01 10:00:00+01:00'
-          at  | 2024-03-01 10:00:00 UTC           | '2024-03-01 10:00:00+00:00'
-          at  | 2024-07-01 10:00:00 Europe/Berlin | '2024-07-01 10:00:00+02:00'
+          at  | 2024-03-01 10:00:00 +0100         | '2024-03-01 10:00:00'
+          at  | 2024-03-01 10:00:00 +0100 CET     | '2024-03-01 10:00:00'
+          at  | 2024-03-01 10:00:00 UTC           | '2024-03-01 10:00:00'
+          at  | 2024-07-01 10:00:00 Europe/Berlin | '2024-07-01 10:00:00'
           day | 2024-03-02T00:00:00.000+01:00     | '2024-03-02'
           b   | \\x00ff                           | X'00FF'
           b   | a\\000                            | X'6100'
@@ -217,14 +198,6 @@ class ValuesTest extends OnePort {
   }
 
   @Test
-  void aTimestampLosesItsZoneOnlyWithPostgresTypes() throws SQLException {
-    String insert = "INSERT INTO t (at) VALUES (?) RETURNING strftime('%F', at)";
-    assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-01");
-    run("SET postgres_types = on");
-    assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-02");
-  }
-
-  @Test
   void aDivisionByAnUntypedParameterFollowsTheColumn() throws SQLException {
     run("ALTER TABLE t ADD cost DECIMAL DEFAULT 5");
 
@@ -260,6 +233,7 @@ class ValuesTest extends OnePort {
 
   @Test
   void sqlitesFunctionsReadJdbcsDatesAndTimes() throws SQLException {
+    run("ALTER TABLE t DROP at; ALTER TABLE t ADD at TIMESTAMPTZ");
     Calendar zone = Calendar.getInstance(TimeZone.getTimeZone("GMT-08:00"));
     Instant when = Instant.parse("2024-03-01T02:30:00Z");
     PreparedStatement insert =

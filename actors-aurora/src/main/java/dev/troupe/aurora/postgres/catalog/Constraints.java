@@ -4,6 +4,7 @@ import static dev.troupe.aurora.postgres.catalog.CatalogQuery.row;
 import static dev.troupe.aurora.postgres.catalog.Listings.RELATIONS;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.troupe.aurora.expressions.ColumnTypes;
 import dev.troupe.aurora.postgres.catalog.TableText.Clause;
 import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
@@ -93,7 +94,9 @@ final class Constraints {
         .expanding(
             (it, client) ->
                 new TableText((String) it.get(1))
-                    .all("CHECK").stream().map(check -> check(it.get(0), check)))
+                    .all("CHECK").stream()
+                        .filter(check -> ColumnTypes.state(check.name()).isEmpty())
+                        .map(check -> check(it.get(0), check)))
         .sorted(BY_NAME);
   }
 

@@ -1,0 +1,2 @@
+/** What only the nodes of release 0.6 send. */
+package dev.troupe.aurora.migration;
