@@ -205,7 +205,8 @@ record NumericRules(Source in) {
   }
 
   void requireNumber(Term money) {
-    if (!in.inSchema) {
+    // With an empty text the port tells a row's numbers from its texts.
+    if (!in.inSchema && !in.text(money).equals("''")) {
       in.replace(
           money, Functions.call("STORED_NUMBER", Functions.call("READ", in.text(money), 0), 0));
     }

@@ -100,7 +100,8 @@ final class TimeTexts {
     long unit = (long) Math.pow(10, 9 - digits);
     // PostgreSQL rounds a half away from its epoch.
     LocalDateTime up = time.plusNanos((unit - (time.isBefore(TimeText.EPOCH) ? 1 : 0)) / 2);
-    LocalDateTime rounded = type == SqlType.DATE ? time : up.minusNanos(up.getNano() % unit);
+    LocalDateTime rounded =
+        type == SqlType.DATE ? time : up.minusNanos(up.toLocalTime().toNanoOfDay() % unit);
     if (rounded.getYear() > LAST_YEAR
         || rounded.getYear() < 0
         || (type == SqlType.TIME && rounded.getDayOfYear() != time.getDayOfYear())) {
