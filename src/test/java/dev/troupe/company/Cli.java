@@ -73,6 +73,10 @@ public final class Cli {
       return read(out);
     }
 
+    String errSoFar() {
+      return read(err);
+    }
+
     public Outcome await() {
       try {
         boolean ended = process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);

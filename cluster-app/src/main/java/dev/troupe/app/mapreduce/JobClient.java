@@ -119,6 +119,16 @@ public final class JobClient implements AutoCloseable {
         });
   }
 
+  /** Whether a node's socket still answers this client. */
+  public boolean reachesSocket() {
+    return socket.flatMap(node -> node.attempt(JobCalls.class, it -> it.exists("/"))).isPresent();
+  }
+
+  /** Whether it has begun with a node's socket. */
+  public boolean hasSocket() {
+    return socket.isPresent();
+  }
+
   JobCalls calls() {
     return calls;
   }

@@ -10,6 +10,7 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.JobLoader;
 import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Option;
@@ -25,8 +26,14 @@ abstract class MrBase extends BaseCommand {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
+    return reporting(this::execute);
+  }
+
+  /** Makes a refusal the command's failure. */
+  final int reporting(JobLoader.Call<Integer, IOException, InterruptedException> work)
+      throws IOException, InterruptedException {
     try {
-      return execute();
+      return work.run();
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
       throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
     } finally {

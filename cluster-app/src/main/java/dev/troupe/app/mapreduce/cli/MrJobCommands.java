@@ -233,6 +233,9 @@ final class MrJobCommands {
         boolean hadNoStep = last.counters().containsKey(TableCommit.REPEATED);
         return confirmed(client, hadNoStep ? noted(last) : last);
       } catch (InterruptedException e) {
+        if (JobGuard.callOff(stop)) {
+          throw e; // it is not Ctrl-C
+        }
         err().println("\ntroupe: the chain was ended");
         err().flush();
         return ExitCode.FAILED;
@@ -244,6 +247,9 @@ final class MrJobCommands {
 
     /** Ctrl-C has come: the chain ends its job, and deletes its steps. */
     private static void stop(Thread command, CountDownLatch cleanedUp) {
+      if (Stream.of(command.getStackTrace()).anyMatch(Start::isExit)) {
+        return; // the chain's own code ends the JVM, and never comes back
+      }
       command.interrupt();
       try {
         if (!cleanedUp.await(CHAIN_STOP_LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -255,8 +261,12 @@ final class MrJobCommands {
       }
     }
 
+    private static boolean isExit(StackTraceElement call) {
+      return call.getClassName().equals("java.lang.Runtime") && call.getMethodName().equals("exit");
+    }
+
     private void sayPage(Optional<String> address) {
-      if (!json && address.isPresent()) {
+      if (!json && kept == null && address.isPresent()) {
         err().println("watch it at " + address.get());
         err().flush();
       }
@@ -276,11 +286,21 @@ final class MrJobCommands {
         noted(begun);
         sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
         JobWatch watch = new JobWatch(client, err());
-        JobStatus last = background ? watch.untilFirstStep(begun) : watch.untilEnd(begun);
+        JobStatus last = background ? watch.untilFirstStep(begun) : untilEnd(client, watch, begun);
         if (InputNotes.lines(begun.counters()).isEmpty()) {
           noted(last); // a chain has them only now
         }
         return guard.isEnding() ? ExitCode.FAILED : confirmed(client, last);
+      }
+    }
+
+    /** An interrupt kills the job, which may still get done. */
+    private static JobStatus untilEnd(JobClient client, JobWatch watch, JobStatus begun)
+        throws InterruptedException {
+      try {
+        return watch.untilEnd(begun);
+      } catch (InterruptedException e) {
+        return watch.untilEnd(client.kill(begun.job()));
       }
     }
 

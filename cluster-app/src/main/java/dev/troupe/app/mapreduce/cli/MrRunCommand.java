@@ -10,6 +10,10 @@ import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.source.JobSource;
+import dev.troupe.app.mapreduce.watch.KeptClient;
+import dev.troupe.app.mapreduce.watch.OwnOutput;
+import dev.troupe.app.mapreduce.watch.Runner;
+import dev.troupe.app.mapreduce.watch.Session;
 import dev.troupe.app.preview.FirstRows;
 import dev.troupe.app.preview.TrialRun;
 import dev.troupe.gfs.GfsException;
@@ -31,7 +35,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -78,6 +84,12 @@ final class MrRunCommand extends MrJobCommands.Start {
       description = "Print the result's first N rows, and keep nothing. All paths are inputs.")
   private Integer head;
 
+  @Option(
+      names = "--watch",
+      description =
+          "Stay, and run the source file again at each save. A run replaces the output of the one before.")
+  private boolean watch;
+
   @Parameters(
       paramLabel = "PATH",
       arity = "1..*",
@@ -99,6 +111,8 @@ final class MrRunCommand extends MrJobCommands.Start {
           "Name a .java file, or --jar and --job, and then the inputs and the output folder.");
     } else if (head != null && (head < 1 || head > FirstRows.MOST)) {
       throw CommandFailure.usage("--head must be from 1 to " + FirstRows.MOST);
+    } else if (watch) {
+      return watch();
     } else if (jar != null) {
       return runCompiled();
     }
@@ -107,16 +121,56 @@ final class MrRunCommand extends MrJobCommands.Start {
       JobSource compiled = JobSource.compile(source, libraryJars().toList(), folder.path());
       jar = compiled.jar();
       if (name == null) {
-        name =
-            compiled
-                .className()
-                .orElseThrow(
-                    () ->
-                        new InvalidJobException(
-                            source + " has no class of its own name; name one with --job"));
+        name = compiled.requireClass(source);
       }
       return runCompiled();
     }
+  }
+
+  private int watch() throws IOException, InterruptedException {
+    if (jar != null) {
+      throw CommandFailure.usage("--watch needs a .java file, not --jar");
+    } else if (needsOutput()) {
+      throw CommandFailure.usage(
+          "--watch cannot have --background, --key, --mode or --where: each save makes a new output");
+    }
+    Path source = Path.of(paths.remove(0));
+    if (!Runner.isThisJvm()) {
+      List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
+      return new Session(
+              source, libraryJars().toList(), Optional.ofNullable(name), arguments, err())
+          .run();
+    }
+    Map<String, String> given = new LinkedHashMap<>(parameters);
+    kept = new KeptClient(mr::throughNode, mr::connect);
+    return new Runner(
+            spec.commandLine(),
+            (order, output) -> {
+              parameters.clear();
+              parameters.putAll(given);
+              return reporting(() -> kept.during(() -> runSaved(order, output)));
+            })
+        .serve();
+  }
+
+  /** One run of a session. */
+  private int runSaved(Runner.Order order, OwnOutput output)
+      throws IOException, InterruptedException {
+    jar = Path.of(order.jar());
+    name = order.job();
+    unwritten = null;
+    trial = null;
+    if (explain || head != null || paths.size() == 1) {
+      return runCompiled();
+    }
+    String last = paths.get(paths.size() - 1);
+    OwnOutput.Folder folder = local ? OwnOutput.onDisk(last) : OwnOutput.inGfs(kept.get(), last);
+    boolean free = output.makeRoom(folder);
+    int status = runCompiled();
+    if (free && status == ExitCode.OK && unwritten == null) {
+      output.claim(folder);
+    }
+    return status;
   }
 
   /** The last path is the output wherever it can be, so a command never changes its meaning. */
@@ -183,6 +237,8 @@ final class MrRunCommand extends MrJobCommands.Start {
   int told(JobStatus job) throws IOException {
     if (trial == null || job.phase() != JobPhase.DONE) {
       return super.told(job);
+    } else if (watch && Thread.interrupted()) {
+      return ExitCode.FAILED; // these are the rows of an earlier save
     } else if (json) {
       ObjectNode result = JobJson.of(job).putNull("output");
       trial.addTo(result);
@@ -190,8 +246,10 @@ final class MrRunCommand extends MrJobCommands.Start {
     } else {
       trial.lines().forEach(line -> out().println(TextTable.encodable(line)));
       out().flush();
-      err().println("nothing is kept; name an output folder last to keep all rows");
-      err().flush();
+      if (!watch) {
+        err().println("nothing is kept; name an output folder last to keep all rows");
+        err().flush();
+      }
     }
     return ExitCode.OK;
   }

@@ -56,7 +56,11 @@ record Fingerprint(Kind kind, Path path, String hash) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
+      return files
+          .filter(file -> file.toString().endsWith(".java"))
+          .filter(file -> !file.getFileName().toString().startsWith(".")) // an editor's lock
+          .sorted()
+          .toList();
     }
   }
 

@@ -75,6 +75,7 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
         used.add(Fingerprint.of(Kind.LIBRARY, library.toAbsolutePath()));
       }
       if (!task.call()) {
+        used.addAll(javac.offered.values()); // any of them may have the mistake
         String text = messages.toString().replace(IMPLIED_IMPORTS, "");
         throw new InvalidJobException(source + " does not compile:\n" + text.stripTrailing());
       }

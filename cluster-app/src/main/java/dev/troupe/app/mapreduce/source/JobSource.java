@@ -40,9 +40,32 @@ public record JobSource(Path jar, Optional<String> className) {
    */
   public static JobSource compile(Path source, List<Path> libraries, Path folder)
       throws IOException {
-    Optional<JarCache> cache = JarCache.usual();
-    Path jar = Files.write(folder.resolve("job.jar"), jar(source, libraries, cache));
+    return in(folder, source, jar(source, libraries, JarCache.usual()));
+  }
+
+  /** Likewise for a version that the next save replaces, and that would only crowd the cache. */
+  static JobSource uncached(Path source, List<Path> libraries, Path folder, List<Fingerprint> used)
+      throws IOException {
+    return in(folder, source, jar(source, libraries, Optional.empty(), used));
+  }
+
+  private static JobSource in(Path folder, Path source, byte[] bytes) throws IOException {
+    Path jar = Files.write(folder.resolve("job.jar"), bytes);
     return new JobSource(jar, classNamedLike(source, jar));
+  }
+
+  /** Throws an {@link InvalidJobException} if there is no {@link #className}. */
+  public String requireClass(Path source) {
+    return className.orElseThrow(
+        () ->
+            new InvalidJobException(source + " has no class of its own name; name one with --job"));
+  }
+
+  /** Throws an {@link InvalidJobException} if there is none. */
+  public static void requireFile(Path source) {
+    if (!Files.isRegularFile(source)) {
+      throw new InvalidJobException("there is no source file " + source);
+    }
   }
 
   /**
@@ -52,7 +75,7 @@ public record JobSource(Path jar, Optional<String> className) {
   public static void prepare(String... arguments) {
     String file = null;
     for (String word : arguments) {
-      if (word.startsWith("--lib") || word.startsWith("--jar")) {
+      if (word.startsWith("--lib") || word.startsWith("--jar") || word.startsWith("--watch")) {
         return;
       } else if (file == null && word.endsWith(".java") && !word.startsWith("-")) {
         file = word;
@@ -69,13 +92,16 @@ public record JobSource(Path jar, Optional<String> className) {
     return cache.isPresent() ? jar(source, List.of(), cache) : null;
   }
 
-  /** The lock lets a command wait for what {@link #prepare} has begun. */
-  static synchronized byte[] jar(Path source, List<Path> libraries, Optional<JarCache> cache)
+  static byte[] jar(Path source, List<Path> libraries, Optional<JarCache> cache)
       throws IOException {
-    if (!Files.isRegularFile(source)) {
-      throw new InvalidJobException("there is no source file " + source);
-    }
-    List<Fingerprint> used = new ArrayList<>();
+    return jar(source, libraries, cache, new ArrayList<>());
+  }
+
+  /** The lock lets a command wait for what {@link #prepare} has begun. */
+  private static synchronized byte[] jar(
+      Path source, List<Path> libraries, Optional<JarCache> cache, List<Fingerprint> used)
+      throws IOException {
+    requireFile(source);
     used.add(Fingerprint.of(Kind.SOURCE, source.toAbsolutePath()));
     Path root = sourceRoot(source);
     List<String> options = options(root, libraries);

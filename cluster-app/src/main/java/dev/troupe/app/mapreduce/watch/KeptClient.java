@@ -1,0 +1,66 @@
+package dev.troupe.app.mapreduce.watch;
+
+import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.JobLoader;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The connection of a session. It is made when a run needs it, and again when it is lost. */
+public final class KeptClient {
+
+  private final Supplier<Optional<JobClient>> throughNode;
+  private final Supplier<MapReduceConnection> connect;
+  private JobClient client;
+  private MapReduceConnection lane;
+
+  /** Takes the first way where there is one. */
+  public KeptClient(
+      Supplier<Optional<JobClient>> throughNode, Supplier<MapReduceConnection> connect) {
+    this.throughNode = throughNode;
+    this.connect = connect;
+  }
+
+  /** Stays this object's to close. */
+  public JobClient get() {
+    if (client == null) {
+      client = throughNode.get().orElse(null);
+    }
+    if (client == null) {
+      lane = connect.get();
+      client = JobClient.of(lane);
+    }
+    return client;
+  }
+
+  /**
+   * Makes one run. A socket can be tried first. Other connections outlast a node's restart, but not
+   * a change of the nodes or the login, so they are dropped after a failure that may be theirs.
+   */
+  public int during(JobLoader.Call<Integer, IOException, InterruptedException> run)
+      throws IOException, InterruptedException {
+    if (client != null && client.hasSocket() && !client.reachesSocket()) {
+      drop();
+    }
+    try {
+      return run.run();
+    } catch (IOException | RuntimeException e) {
+      if (client != null && !(e instanceof InvalidJobException)) {
+        drop();
+      }
+      throw e;
+    }
+  }
+
+  private void drop() {
+    JobClient lost = client;
+    MapReduceConnection itsLane = lane;
+    client = null;
+    lane = null;
+    try (itsLane) {
+      lost.close();
+    }
+  }
+}
