@@ -173,13 +173,14 @@ public final class Admission {
       return CompletableFuture.completedFuture(new JobPlan(null, List.of(), refusal.get()));
     }
     int slots = workers.slots();
+    boolean mayCut = workers.clusterVersion() >= 7;
     try {
       JobFiles own = files.forJob(job);
       Function<JobSpec, CompletionStage<JobPlan>> plan =
           work ->
               ChainJob.is(work)
                   ? charged(new JobPlan(work, List.of(), ""), own, ChainJob.folder(job))
-                  : JobPlan.of(job, work, own, limits, slots)
+                  : JobPlan.of(job, work, own, limits, slots, mayCut)
                       .thenCompose(made -> charged(made, own, JobPaths.folder(job)));
       return JobKey.of(spec).isPresent()
           ? KeyedPlan.of(job, spec, done, own, plan)

@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
+import dev.troupe.mapreduce.task.input.CsvCuts;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
@@ -29,14 +30,19 @@ import org.apache.pekko.Done;
  *
  * @param tasks for each a single split, or several whole files
  */
-record InputPlan(LoggedInput input, List<List<Split>> tasks) {
+record InputPlan(LoggedInput input, List<List<Split>> tasks, List<CsvCuts> cuts) {
 
   InputListing listing() {
     return input.listing();
   }
 
-  /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
-  static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, int slots, int most) {
+  /**
+   * Lists the input, and divides it into at most a few more tasks than {@code most}.
+   *
+   * @param mayCut whether all workers know {@link CsvCuts}
+   */
+  static CompletionStage<InputPlan> of(
+      JobSpec spec, JobFiles files, int slots, int most, boolean mayCut) {
     return LoggedInput.of(LogSource.of(files), spec)
         .thenCompose(input -> FolderSkipping.apply(spec, input, bytes -> orNone(files.read(bytes))))
         .thenCompose(
@@ -45,23 +51,32 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks) {
               SplitPlan plan =
                   new SplitPlan(spec, input.listing().files(), Math.max(1, slots), share);
               return plan.packed(path -> orNone(files.head(path, PackedFormat.HEAD)))
-                  .thenApply(packed -> new InputPlan(input, plan.tasks(packed, most)));
+                  .thenCompose(
+                      packed ->
+                          (mayCut
+                                  ? plan.cuts(packed, range -> orNone(files.read(range)))
+                                  : completedFuture(List.<CsvCuts>of()))
+                              .thenApply(
+                                  cuts ->
+                                      new InputPlan(input, plan.tasks(packed, cuts, most), cuts)));
             });
   }
 
-  /** The job with a side file, written to the folder, for each input that has a table's log. */
-  static CompletionStage<JobSpec> withLoggedFiles(
+  /** The job with its cuts, and a side file in the folder for each input that has a table's log. */
+  static CompletionStage<JobSpec> withFindings(
       JobSpec spec, List<InputPlan> inputs, JobFiles files, String folder) {
     Map<String, String> parameters = new TreeMap<>(spec.parameters());
     CompletionStage<Done> written = completedFuture(Done.getInstance());
     for (int i = 0; i < inputs.size(); i++) {
+      String prefix =
+          spec.mapper().equals(MapperInputs.SEVERAL) ? MapperInputs.parameter(i, "") : "";
+      CsvCuts.parameters(inputs.get(i).cuts())
+          .forEach((own, value) -> parameters.put(prefix + own, value));
       if (!inputs.get(i).input().logged().isEmpty()) {
         byte[] bytes = LoggedFiles.bytes(inputs.get(i).input().logged());
         // Named after its content, as a job may be planned twice.
         String name = ".logged-" + i + "-" + UUID.nameUUIDFromBytes(bytes);
         parameters.put(SideFiles.PREFIX + name, folder + "/" + name);
-        String prefix =
-            spec.mapper().equals(MapperInputs.SEVERAL) ? MapperInputs.parameter(i, "") : "";
         parameters.put(prefix + LoggedFiles.PARAMETER, name);
         LoggedFiles.parameters(inputs.get(i).input().logged())
             .forEach((own, value) -> parameters.put(prefix + own, value));

@@ -34,7 +34,7 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   /** Fails only if the file system does not answer. */
   static CompletionStage<JobPlan> of(
-      String job, JobSpec spec, JobFiles files, Limits limits, int slots) {
+      String job, JobSpec spec, JobFiles files, Limits limits, int slots, boolean mayCut) {
     Optional<String> mistake = mistake(job, spec, limits);
     if (mistake.isPresent()) {
       return refused(mistake.get());
@@ -45,7 +45,8 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
         files,
         fitted ->
             jar(spec, files)
-                .thenCompose(has -> has ? splits(job, fitted, files, limits, slots) : noJar(spec)));
+                .thenCompose(
+                    has -> has ? splits(job, fitted, files, limits, slots, mayCut) : noJar(spec)));
   }
 
   private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {
@@ -82,15 +83,16 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
   }
 
   private static CompletionStage<JobPlan> splits(
-      String job, JobSpec spec, JobFiles files, Limits limits, int slots) {
-    Supplier<CompletionStage<List<InputPlan>>> look = () -> inputs(spec, files, limits, slots);
+      String job, JobSpec spec, JobFiles files, Limits limits, int slots, boolean mayCut) {
+    Supplier<CompletionStage<List<InputPlan>>> look =
+        () -> inputs(spec, files, limits, slots, mayCut);
     // Each listing shows one moment, but those of several mappers have to show the same.
     return (spec.mapper().equals(MapperInputs.SEVERAL)
             ? CommitWatch.of(files, spec.inputs()).atOneMoment(look)
             : look.get())
         .thenCompose(
             all ->
-                InputPlan.withLoggedFiles(spec, all, files, JobPaths.folder(job))
+                InputPlan.withFindings(spec, all, files, JobPaths.folder(job))
                     .thenCompose(whole -> PinnedFiles.pin(whole, files))
                     .thenCompose(pinned -> joined(job, pinned, all, files, limits)))
         .exceptionallyCompose(JobPlan::refusedIfInvalid);
@@ -105,13 +107,13 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
   }
 
   private static CompletionStage<List<InputPlan>> inputs(
-      JobSpec spec, JobFiles files, Limits limits, int slots) {
+      JobSpec spec, JobFiles files, Limits limits, int slots, boolean mayCut) {
     CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
     for (JobSpec one : MapperInputs.of(spec)) {
       inputs =
           inputs.thenCompose(
               before ->
-                  InputPlan.of(one, files, slots, limits.mapTasks())
+                  InputPlan.of(one, files, slots, limits.mapTasks(), mayCut)
                       .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
     }
     return inputs.thenCompose(all -> RereadInputs.check(files, spec).thenApply(same -> all));

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
+import dev.troupe.mapreduce.task.input.CsvCuts;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.logged.LogSource;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -119,18 +121,25 @@ public final class LocalFiles {
         PIECES);
   }
 
+  /** A job as its map tasks get it, and a split for each of them. */
+  record Tasks(JobSpec job, List<Split> splits) {}
+
   /**
-   * One split for each map task of a local run: a file, or many small ones.
+   * The map tasks of a local run. Each has a file, a part of one, or many small ones.
    *
    * @param folder takes the {@link FileList}
    */
-  static List<Split> tasks(JobSpec job, InputListing listing, Path folder) throws IOException {
+  static Tasks tasks(JobSpec job, InputListing listing, Path folder) throws IOException {
     SplitPlan plan = new SplitPlan(job, listing.files(), 1, FileList.isAllowed(job));
     Set<String> packed = LogSource.await(plan.packed(path -> LocalTree.done(() -> head(path))));
+    List<CsvCuts> cuts = LogSource.await(plan.cuts(packed, new LocalTree()::read));
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    parameters.putAll(CsvCuts.parameters(cuts));
     FileList list =
-        FileList.of(plan.tasks(packed, Integer.MAX_VALUE), folder.toAbsolutePath().toString());
+        FileList.of(
+            plan.tasks(packed, cuts, Integer.MAX_VALUE), folder.toAbsolutePath().toString());
     Files.write(Path.of(list.path()), list.bytes());
-    return list.splits();
+    return new Tasks(job.withParameters(parameters), list.splits());
   }
 
   /** The files that a split's map task reads. */

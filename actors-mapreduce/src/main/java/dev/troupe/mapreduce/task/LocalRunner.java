@@ -227,8 +227,9 @@ public final class LocalRunner {
   private void runTasks(List<JobSpec> inputs, List<InputListing> listings, Path parts)
       throws IOException, TaskFailure {
     for (int i = 0; i < inputs.size(); i++) {
-      for (Split split : LocalFiles.tasks(inputs.get(i), listings.get(i), folder)) {
-        keep(mapUnchanged(inputs.get(i), split), parts);
+      LocalFiles.Tasks tasks = LocalFiles.tasks(inputs.get(i), listings.get(i), folder);
+      for (Split split : tasks.splits()) {
+        keep(mapUnchanged(tasks.job(), split), parts);
       }
     }
     for (int i = 0; i < job.reducers(); i++) {

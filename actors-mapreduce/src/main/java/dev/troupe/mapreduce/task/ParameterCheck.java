@@ -37,7 +37,7 @@ public final class ParameterCheck {
       input.duplicate-fields csv.repeated-header output.raw-text
       output.types-like job.task-state job.join-keys input.absent-columns job.join-filter input.own-replica
       output.compression csv.header csv.separator
-      csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
+      csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.scan-bytes csv.null input.decimal input.date-format input.timestamp-format input.time-zone
       output.where output.allow-empty output.change-columns
       output.mode output.add-columns output.kind output.folders-by output.timestamps output.times
       output.ignore-properties input.first-year output.separator output.decimal csv.trim

@@ -200,9 +200,9 @@ class LocalInputTest {
     }
     Job job = TestJobs.of(LinesOfFile.class);
     JobSpec spec = spec(job, "in", Map.of());
-    assertThat(LocalFiles.tasks(spec, LocalFiles.listing(spec), folder)).hasSize(1);
+    assertThat(LocalFiles.tasks(spec, LocalFiles.listing(spec), folder).splits()).hasSize(1);
     JobSpec alone = spec.withParameters(Map.of("input.share-tasks", "false"));
-    assertThat(LocalFiles.tasks(alone, LocalFiles.listing(alone), folder)).hasSize(60);
+    assertThat(LocalFiles.tasks(alone, LocalFiles.listing(alone), folder).splits()).hasSize(60);
     assertThat(lines(job, "in", Map.of())).containsExactlyInAnyOrderElementsOf(expected);
   }
 

@@ -4,6 +4,7 @@ import static dev.troupe.mapreduce.formats.Filters.is;
 import static dev.troupe.mapreduce.formats.Filters.where;
 import static dev.troupe.mapreduce.formats.TableJobs.files;
 import static dev.troupe.testing.Await.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -78,7 +79,26 @@ class TablesOnNodeTest {
       JobStatus bad = await(jobs.submit(job, List.of("/cut"), "/none", Map.of()));
       assertThat(await(jobs.client().whenEnded(bad.job())).error()).contains("/cut", "cut short");
       skipsByAFilter(jobs, files, job);
+      dividesCsv(jobs, files);
     }
+  }
+
+  record Note(long id, String note) {}
+
+  static final class Notes extends TableJobs.Copy<Note> {}
+
+  private static void dividesCsv(MapReduceNode jobs, JobFiles files) {
+    String rows = "id,note\n" + "1,\"2,a\n3,b\"\n".repeat(400);
+    await(files.write("/good.csv", rows.getBytes(UTF_8)));
+    await(files.write("/bad.csv", (rows + "x,y\n").getBytes(UTF_8)));
+    Map<String, String> divided = Map.of("csv.scan-bytes", "9999", "job.split-bytes", "2048");
+    JobStatus good = await(jobs.submit(new Notes(), List.of("/good.csv"), "/good", divided));
+    JobStatus bad = await(jobs.submit(new Notes(), List.of("/bad.csv"), "/bad", divided));
+
+    JobStatus ended = await(jobs.client().whenEnded(good.job()));
+    assertThat(ended.maps().total()).isEqualTo(3);
+    assertThat(ended.counters()).containsEntry(Counters.MAP_INPUT_RECORDS, 400L);
+    assertThat(await(jobs.client().whenEnded(bad.job())).error()).contains("line 802: x,y");
   }
 
   /** Goes on with the output above, which has two files for each of two days. */

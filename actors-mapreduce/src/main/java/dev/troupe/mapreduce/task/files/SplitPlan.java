@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import dev.troupe.mapreduce.task.input.CsvCuts;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.Packing;
@@ -12,7 +13,9 @@ import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -57,6 +60,7 @@ public final class SplitPlan {
 
   private final JobSpec job;
   private final List<Entry> files;
+  private final int slots;
   private final long splitBytes;
   private final int filesPerTask;
   private final boolean byFolder;
@@ -70,7 +74,7 @@ public final class SplitPlan {
   public SplitPlan(JobSpec job, List<Entry> files, int ofCluster, boolean mayShare) {
     this.job = job;
     this.files = files;
-    int slots = job.parameters().containsKey(FIXED) ? FIXED_SLOTS : ofCluster;
+    slots = job.parameters().containsKey(FIXED) ? FIXED_SLOTS : ofCluster;
     byFolder = mayShare && job.parameters().containsKey(BY_FOLDER);
     splitBytes =
         job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, byFolder ? 1 : slots);
@@ -160,12 +164,38 @@ public final class SplitPlan {
   }
 
   /**
+   * Divides the files of CSV that would else keep their task busy for longer than the others.
+   *
+   * @param whole as {@link #packed} has found them
+   * @param read gives the bytes of a range; none if they cannot be read
+   */
+  public CompletionStage<List<CsvCuts>> cuts(
+      Set<String> whole, Function<Split, CompletionStage<byte[]>> read) {
+    double perSlot = files.stream().mapToDouble(Entry::length).sum() / slots;
+    double least =
+        job.splitBytes() > 0
+            ? 0
+            : slots == 1 || byFolder ? Double.MAX_VALUE : Math.max(2.0 * LEAST_SPLIT, perSlot / 2);
+    return new CsvDivision(job, splitBytes, read)
+        .of(
+            files.stream()
+                .filter(file -> file.kind() == FileTree.Kind.PLAIN)
+                .filter(file -> file.length() > least && file.length() > splitBytes)
+                .filter(file -> whole.contains(file.path()) || InputKinds.of(job) == InputKind.CSV)
+                .map(file -> FileList.whole(file.path(), file.length()).withFileId(file.fileId()))
+                .toList());
+  }
+
+  /**
    * For each task one split, or several whole files.
    *
    * @param packed paths of files that cannot be split
+   * @param cuts of those that can all the same; the job needs their parameters
    * @param most it stops soon after there are more tasks than this
    */
-  public List<List<Split>> tasks(Set<String> packed, long most) {
+  public List<List<Split>> tasks(Set<String> packed, List<CsvCuts> cuts, long most) {
+    Map<Split, List<Split>> divided = new HashMap<>();
+    cuts.forEach(ofFile -> divided.put(ofFile.file(), ofFile.splits()));
     List<List<Split>> tasks = new ArrayList<>();
     List<Split> shared = null;
     long sharedBytes = 0;
@@ -186,7 +216,9 @@ public final class SplitPlan {
         }
         shared.add(whole);
       } else {
-        List<Split> splits = packed.contains(file.path()) ? List.of(whole) : splits(file);
+        List<Split> splits =
+            divided.getOrDefault(
+                whole, packed.contains(file.path()) ? List.of(whole) : splits(file));
         for (int i = 0; i < splits.size() && tasks.size() <= most; i++) {
           tasks.add(List.of(splits.get(i).withFileId(file.fileId())));
           shared = null;

@@ -51,7 +51,7 @@ final class CsvFields {
   Object[] values(CsvRow row) {
     List<String> fields = row.fields();
     Object[] values = fields.toArray();
-    if (!trims && findsSpaces && isSpaced(row)) {
+    if (mayBeginToTrim() && isSpaced(row)) {
       trims = true;
     }
     if (!trims && !(fields.contains("") && row.text().contains("\"\""))) {
@@ -67,6 +67,11 @@ final class CsvFields {
       }
     }
     return values;
+  }
+
+  /** Whether a row with a space behind each separator would change how later rows are read. */
+  boolean mayBeginToTrim() {
+    return findsSpaces && !trims;
   }
 
   /** Whether a space follows each separator. A single one may begin a text, so it needs two. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 final class CsvHeaderCheck {
 
-  private static final int ROWS = 20;
+  static final int ROWS = 20;
 
   /** So many rows below a title may be the true header. */
   private static final int CANDIDATES = 5;

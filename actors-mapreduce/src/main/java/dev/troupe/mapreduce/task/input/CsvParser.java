@@ -40,6 +40,15 @@ final class CsvParser {
     return fields;
   }
 
+  boolean usesQuoting() {
+    return usesQuoting;
+  }
+
+  /** Goes on where the parser of the rows before has ended. */
+  void resume(CsvCuts.Cut cut) {
+    usesQuoting = cut.usesQuoting();
+  }
+
   /** Whether the last row had broken quotes, so that each of its lines may have been a row. */
   boolean hasFailed() {
     return parser == null;

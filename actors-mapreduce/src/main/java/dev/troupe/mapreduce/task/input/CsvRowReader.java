@@ -44,6 +44,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
   /** Null without a header. */
   private CsvHeader header;
 
+  private CsvCuts.Cut start = CsvCuts.Cut.TOP;
   private boolean begun;
   private boolean hasOnlyHeader;
 
@@ -77,6 +78,22 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
     lines = new CsvLines(reader, options, maxRecord, bad);
   }
 
+  /** Comes before the first row of a split that begins at this cut. */
+  CsvRowReader from(CsvCuts.Cut cut) {
+    start = cut;
+    reader.followLines(cut.lines());
+    return this;
+  }
+
+  /** Behind the current row. */
+  CsvCuts.Cut position() {
+    return new CsvCuts.Cut(reader.bytesRead(), reader.place().line(), parser.usesQuoting());
+  }
+
+  CsvOptions options() {
+    return options;
+  }
+
   @Override
   public boolean next() {
     if (!begun) {
@@ -106,6 +123,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
     begun = true;
     if (layout != null) {
       parser = new CsvParser(reader, lines, options, layout.separator(), bad);
+      parser.resume(start);
       watchHeader(Optional.empty());
     } else if (readLayout().isPresent()) {
       firstRowWaits = !options.header();

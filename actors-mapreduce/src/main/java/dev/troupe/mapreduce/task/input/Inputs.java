@@ -6,11 +6,13 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideCopies;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
+import dev.troupe.mapreduce.task.table.OutputColumns;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.List;
 
@@ -19,6 +21,11 @@ public final class Inputs {
 
   /** Each split of a divided file of CSV finds the header among so many first bytes. */
   public static final int LONGEST_HEAD = 64 << 10;
+
+  private static final String SCAN_BYTES = "csv.scan-bytes";
+
+  /** The submitter waits while the files are read, and not for long. */
+  private static final long USUAL_SCAN_BYTES = 1 << 30;
 
   private Inputs() {}
 
@@ -33,6 +40,7 @@ public final class Inputs {
       SideCopies.areShared(parameters);
       TextEncoding.of(new byte[0], parameters);
       Packing.check(job);
+      scanBytes(job);
       FileList.isAllowed(job);
       if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.CSV)) {
         CsvOptions.of(parameters);
@@ -86,11 +94,27 @@ public final class Inputs {
     return new Splits(path, length, chunkBytes, 0);
   }
 
+  /**
+   * How much CSV the planner may read to divide it. A mapper of the user's may count on getting a
+   * file's rows all in one task.
+   */
+  public static long scanBytes(JobSpec job) {
+    boolean ofTroupe =
+        PipelineStage.is(job)
+            || TableParameters.wantsOnlyColumns(job)
+            || OutputColumns.areFoundLater(job);
+    long bytes = new Parameters(job.parameters()).get(SCAN_BYTES, ofTroupe ? USUAL_SCAN_BYTES : 0);
+    if (bytes < 0) {
+      throw new IllegalArgumentException(SCAN_BYTES + " must be 0 or more, not " + bytes);
+    }
+    return InputKinds.of(job) == InputKind.CSV || InputKinds.of(job) == InputKind.TABLE ? bytes : 0;
+  }
+
   /** How many of a file's first bytes the job's tasks need. */
   public static int headBytes(JobSpec job) {
     InputKind kind = InputKinds.of(job);
     return (kind == InputKind.CSV || kind == InputKind.TABLE)
-            && !CsvOptions.of(new Parameters(job.parameters())).multiline()
+            && (!CsvOptions.of(new Parameters(job.parameters())).multiline() || CsvCuts.areIn(job))
         ? LONGEST_HEAD
         : PackedFormat.HEAD;
   }
@@ -109,7 +133,7 @@ public final class Inputs {
   private static SplitCut plainCut(JobSpec job, Split split, byte[] head) {
     Parameters parameters = new Parameters(job.parameters());
     int maxRecord = InputParameters.maxRecord(parameters);
-    if (InputKinds.readsFromStart(job, head)) {
+    if (InputKinds.readsFromStart(job, head) && CsvCuts.startOf(job, split).isEmpty()) {
       return new FirstBytes(split.start() == 0 ? split.fileLength() : 0);
     }
     return switch (job.input()) {

@@ -143,6 +143,11 @@ final class LineReader implements Lines {
     return new BadInput.Place(scanner.offset(), scanner.number());
   }
 
+  /** Says how many lines of the file lie before the split. */
+  void followLines(long before) {
+    scanner.followLines(before);
+  }
+
   /** How the line ends; empty if with the file. */
   String ending() {
     return scanner.ending();

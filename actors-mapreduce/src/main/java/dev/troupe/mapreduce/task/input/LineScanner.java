@@ -3,9 +3,6 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.task.FaultException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -16,11 +13,6 @@ final class LineScanner {
 
   private static final int LEAST_BUFFER = 1 << 10;
   private static final int USUAL_BUFFER = 256 << 10;
-
-  private static final VarHandle EIGHT_BYTES =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long LOW_BITS = 0x0101010101010101L;
-  private static final long HIGH_BITS = 0x8080808080808080L;
 
   private final InputStream in;
   private final TextEncoding encoding;
@@ -44,6 +36,7 @@ final class LineScanner {
   private int to;
   private long offset;
   private long count;
+  private boolean knowsNumbers;
   private String ending = "";
 
   /** The bytes of the line, or'ed together. */
@@ -57,6 +50,7 @@ final class LineScanner {
     this.maxLine = maxLine;
     unit = encoding.unit();
     nextOffset = range.from();
+    knowsNumbers = range.begin() == 0;
     withinLine = range.begin() > 0 && !range.isEmpty();
     // A task may read thousands of small files.
     buffer = new byte[(int) Math.min(USUAL_BUFFER - LEAST_BUFFER, range.length()) + LEAST_BUFFER];
@@ -108,20 +102,17 @@ final class LineScanner {
     }
   }
 
-  /** Looks at eight bytes at once: the lowest zero byte of a word is the first to borrow. */
   private int scanBytes(int start) {
     byte[] bytes = buffer;
     int end = filled;
     int at = start;
     long seen = bits;
     for (; at + Long.BYTES <= end; at += Long.BYTES) {
-      long word = (long) EIGHT_BYTES.get(bytes, at);
-      long feeds = word ^ ('\n' * LOW_BITS);
-      long returns = word ^ ('\r' * LOW_BITS);
-      long found = (((feeds - LOW_BITS) & ~feeds) | ((returns - LOW_BITS) & ~returns)) & HIGH_BITS;
+      long word = EightBytes.at(bytes, at);
+      long found = EightBytes.equal(word, '\n') | EightBytes.equal(word, '\r');
       if (found != 0) {
         bits = seen | (word & (found ^ (found - 1)));
-        return at + (Long.numberOfTrailingZeros(found) >>> 3);
+        return at + EightBytes.first(found);
       }
       seen |= word;
     }
@@ -197,7 +188,7 @@ final class LineScanner {
 
   /** Whether no byte has its high bit set; only for an encoding with units of one byte. */
   boolean isAscii() {
-    return (bits & HIGH_BITS) == 0;
+    return (bits & EightBytes.MARKS) == 0;
   }
 
   byte[] buffer() {
@@ -223,9 +214,14 @@ final class LineScanner {
     return offset;
   }
 
-  /** The line's number in the file, from 1; 0 if the split does not begin with the file. */
+  /** The line's number in the file, from 1; 0 if the lines before the split are not counted. */
   long number() {
-    return range.begin() == 0 ? count : 0;
+    return knowsNumbers ? count : 0;
+  }
+
+  void followLines(long before) {
+    count = before;
+    knowsNumbers = true;
   }
 
   /** The end of the last line may lie in the next split, which counts it. */

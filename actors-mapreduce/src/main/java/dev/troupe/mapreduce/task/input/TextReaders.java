@@ -35,6 +35,10 @@ final class TextReaders {
     maxRecord = InputParameters.maxRecord(parameters);
   }
 
+  TextEncoding encoding() {
+    return TextEncoding.of(piece.head(), parameters);
+  }
+
   LineReader lines() {
     refusePairs(piece.head());
     return lines(piece, bad);
@@ -102,7 +106,13 @@ final class TextReaders {
     CsvOptions options = CsvOptions.of(parameters);
     Split split = piece.split();
     refusePairs(piece.head());
-    if (InputKinds.readsFromStart(job, piece.head())) {
+    Optional<CsvCuts.Cut> cut = CsvCuts.startOf(job, split);
+    if (cut.isPresent()) {
+      Optional<CsvRowReader.Layout> layout =
+          split.start() == 0 ? Optional.empty() : layoutInHead(options);
+      return new CsvRowReader(lines(piece, bad), layout, options, components(), maxRecord, bad)
+          .from(cut.get());
+    } else if (InputKinds.readsFromStart(job, piece.head())) {
       return new CsvRowReader(
           lines(fromStart(), bad), Optional.empty(), options, components(), maxRecord, bad);
     }
@@ -118,7 +128,7 @@ final class TextReaders {
   }
 
   /** The top of a divided file may reach beyond its first split, so all splits look here. */
-  private Optional<CsvRowReader.Layout> layoutInHead(CsvOptions options) {
+  Optional<CsvRowReader.Layout> layoutInHead(CsvOptions options) {
     byte[] head = piece.head();
     Split split = new Split(piece.split().path(), 0, head.length, head.length);
     BadInput uncounted = new BadInput(split.path(), false);

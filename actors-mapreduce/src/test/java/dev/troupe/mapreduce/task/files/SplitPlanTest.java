@@ -30,7 +30,7 @@ class SplitPlanTest {
   }
 
   private static List<List<Split>> tasks(List<Entry> files, int slots, boolean mayShare) {
-    return new SplitPlan(JOB, files, slots, mayShare).tasks(Set.of(), Integer.MAX_VALUE);
+    return new SplitPlan(JOB, files, slots, mayShare).tasks(Set.of(), List.of(), Integer.MAX_VALUE);
   }
 
   @ParameterizedTest
@@ -65,7 +65,7 @@ class SplitPlanTest {
   @Test
   void aPackedFileIsOneTask() {
     Entry file = file(0, 500 * MIB);
-    assertThat(new SplitPlan(JOB, List.of(file), 8, true).tasks(Set.of(file.path()), 99))
+    assertThat(new SplitPlan(JOB, List.of(file), 8, true).tasks(Set.of(file.path()), List.of(), 99))
         .containsExactly(List.of(FileList.whole(file.path(), file.length())));
   }
 
