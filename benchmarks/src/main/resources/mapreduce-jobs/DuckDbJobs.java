@@ -12,8 +12,15 @@ public final class DuckDbJobs {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement sql = connection.createStatement()) {
       sql.execute("SET temp_directory = " + quoted(args[0] + "/spill"));
+      sql.execute("SET TimeZone = 'UTC'");
       Requests.serve(
           (kind, input, output) -> {
+            if (kind.equals("SCRIPT")) {
+              for (String statement : input.split("\t")) {
+                sql.execute(statement);
+              }
+              return;
+            }
             Queries.Query query = Queries.of(kind);
             for (String table : Queries.toOpen(kind, input)) {
               String files = quoted(input + "/" + table + "/*.parquet");

@@ -16,7 +16,12 @@ public final class Requests {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     System.out.println("ready");
     for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
-      jobs.run(kind, in.readLine(), in.readLine());
+      try {
+        jobs.run(kind, in.readLine(), in.readLine());
+      } catch (Exception e) {
+        System.out.println(e.toString().replace('\n', ' '));
+        throw e;
+      }
       System.out.println("ready");
     }
   }

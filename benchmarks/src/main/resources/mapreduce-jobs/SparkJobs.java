@@ -1,6 +1,8 @@
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
 
+import java.util.List;
+import org.apache.spark.HashPartitioner;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.api.java.function.FlatMapFunction;
@@ -22,6 +24,7 @@ public final class SparkJobs {
             .config("spark.ui.enabled", false)
             .config("spark.driver.host", "127.0.0.1")
             .config("spark.local.dir", args[0] + "/local")
+            .config("spark.sql.warehouse.dir", args[0] + "/warehouse")
             .config("spark.serializer", "org.apache.spark.serializer.KryoSerializer")
             .config("spark.sql.shuffle.partitions", reducers)
             .config("spark.sql.datetime.java8API.enabled", true)
@@ -32,7 +35,11 @@ public final class SparkJobs {
       Requests.serve(
           (kind, input, output) -> {
             boolean sort = kind.equals("SORT");
-            if (Queries.of(kind) != null) {
+            if (kind.equals("SCRIPT")) {
+              List.of(input.split("\t")).forEach(spark::sql);
+            } else if (kind.equals("PIPE")) {
+              pipe(context, input.split("\t"), reducers);
+            } else if (Queries.of(kind) != null) {
               SparkTables.result(spark, args[2].equals("sql"), kind, input).write().parquet(output);
             } else if (args[2].equals("rdd")) {
               withRdds(sort, context.textFile(input), reducers).saveAsTextFile(output);
@@ -41,6 +48,18 @@ public final class SparkJobs {
             }
           });
     }
+  }
+
+  /** The words are the input, the output, the folder of the scripts, and their argument. */
+  private static void pipe(JavaSparkContext context, String[] words, int reducers) {
+    context
+        .textFile(words[0])
+        .pipe(List.of("python3", words[2] + "/map.py", words[3]))
+        .mapToPair(line -> new Tuple2<>(line.substring(0, line.indexOf('\t')), line))
+        .repartitionAndSortWithinPartitions(new HashPartitioner(reducers))
+        .values()
+        .pipe(List.of("python3", words[2] + "/sum.py", words[3]))
+        .saveAsTextFile(words[1]);
   }
 
   private static Dataset<?> withDatasets(boolean sort, Dataset<String> lines) {

@@ -1,6 +1,8 @@
 package dev.troupe.bench.cli;
 
 import dev.troupe.bench.everyday.Checkout;
+import dev.troupe.bench.mapreduce.DrawnBench;
+import dev.troupe.bench.mapreduce.DrawnTimes;
 import dev.troupe.bench.mapreduce.JobKind;
 import dev.troupe.bench.mapreduce.JobSystem;
 import dev.troupe.bench.mapreduce.JobTimes;
@@ -23,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,10 +46,14 @@ final class MapReduceCommand extends ReportingCommand {
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
+  private static final int MOST_SCALE = 100;
   private static final int SPARE_RUNS = 7;
 
   @Mixin private Profiling profiling;
   @Mixin private RoundTripOption roundTrip;
+
+  @ArgGroup(exclusive = false)
+  private DrawnOptions drawn;
 
   @Option(
       names = "--megabytes",
@@ -158,6 +165,9 @@ final class MapReduceCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
+    if (drawn != null) {
+      return callDrawn();
+    }
     systems = roundTrip.among(systems, TroupeJobs.NAME);
     if (figures == null) {
       figures = roundTrip.isGiven() ? EnumSet.of(Figure.RESTED) : EnumSet.allOf(Figure.class);
@@ -193,6 +203,83 @@ final class MapReduceCommand extends ReportingCommand {
                     reporting.partial(NAME, some.table(), told, some.summary(), some.samples()));
     reporting.end(NAME, times.table() + profiler.report(), told, times.summary(), times.samples());
     return 0;
+  }
+
+  /** Drawn works are many, so by default they get one node and fewer runs. */
+  private int callDrawn() throws IOException, InterruptedException {
+    nodes = isGiven("--nodes") ? nodes : Set.of(1);
+    runs = isGiven("--runs") ? runs : 2;
+    mostRuns = mostRuns != null ? mostRuns : runs + 2;
+    figures = figures != null ? figures : EnumSet.of(Figure.STEADY);
+    checkDrawn();
+    Path programs = reporting.programs(NAME);
+    List<JobSystem> measured = troupes(programs);
+    if (systems.contains(PeerJobs.Kind.SPARK_SQL.toString())) {
+      PeerJobs spark = PeerJobs.prepare(PeerJobs.Kind.SPARK_SQL, programs, reporting::progress);
+      measured.add(spark.withDeltaLake(programs, reporting::progress));
+    }
+    measured.add(PeerJobs.prepare(PeerJobs.Kind.DUCKDB, programs, reporting::progress));
+    reporting.begin();
+    Map<String, Object> told = new LinkedHashMap<>();
+    told.put("systems", reporting.introduce(measured));
+    told.putAll(Map.of("seed", drawn.draw().seed(), "scale", drawn.draw().scale()));
+    told.putAll(Map.of("parameters", parameters, "settings", settings));
+    var plan =
+        new DrawnBench.Plan(
+            drawn.draw(),
+            drawn.works(),
+            new Method(figures, false, runs, mostRuns),
+            inputs == null ? reporting.data(NAME) : inputs.toAbsolutePath(),
+            programs.resolve("drawn"),
+            reporting.data(NAME));
+    DrawnTimes times =
+        new DrawnBench(plan, reporting::progress)
+            .run(
+                measured,
+                some ->
+                    reporting.partial(
+                        NAME,
+                        some.table(),
+                        told,
+                        new LinkedHashMap<>(some.summary()),
+                        some.samples()));
+    String repeat =
+        "\n\nTo repeat a work: "
+            + drawn.repeat(times.worst())
+            + "\nThe works' sources are in "
+            + plan.files();
+    reporting.end(
+        NAME, times.table() + repeat, told, new LinkedHashMap<>(times.summary()), times.samples());
+    times.faults().forEach(reporting::progress);
+    return times.faults().isEmpty() ? 0 : 1;
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  private void checkDrawn() {
+    for (String option :
+        List.of(
+            "--works",
+            "--megabytes",
+            "--rows",
+            "--line-items",
+            "--generate",
+            "--cold",
+            "--round-trip",
+            "--profile")) {
+      if (isGiven(option)) {
+        throw mistake("--drawn does not take " + option);
+      }
+    }
+    if (figures.contains(Figure.RESTED)) {
+      throw mistake("--drawn takes only --figures first or steady");
+    } else if (!(drawn.draw().scale() > 0 && drawn.draw().scale() <= MOST_SCALE)) {
+      throw mistake("--scale must be above 0, and at most " + MOST_SCALE);
+    }
+    drawn.check(reporting);
+    check();
   }
 
   private void check() {

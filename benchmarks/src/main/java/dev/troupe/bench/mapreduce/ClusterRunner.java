@@ -44,6 +44,10 @@ final class ClusterRunner implements JobRunner {
     }
   }
 
+  Nodes nodes() {
+    return nodes;
+  }
+
   @Override
   public void put(Path local) throws IOException, InterruptedException {
     input = Path.of("/").resolve(local.getFileName());

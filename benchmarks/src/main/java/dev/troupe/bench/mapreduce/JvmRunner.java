@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs jobs on local files in another JVM. That JVM prints {@code ready} when it has started, and
  * after each job. A request is three lines: the name of a {@link JobKind}, the input file and the
- * output folder. A {@link Question} has its tables, a colon and its SQL in place of the name.
+ * output folder. A {@link Question} has its tables, a colon and its SQL in place of the name. A
+ * drawn work has its statements, with tabs between them, in place of the input.
  */
 final class JvmRunner implements JobRunner {
   static final String READY = "ready";
@@ -125,6 +126,15 @@ final class JvmRunner implements JobRunner {
   }
 
   private void request(String job, Path output) throws IOException {
+    send(job, input.toString(), output.toString());
+  }
+
+  /** Makes a request of a drawn work. */
+  void request(String kind, List<String> parts) throws IOException {
+    send(kind, String.join("\t", parts), "");
+  }
+
+  private void send(String job, String input, String output) throws IOException {
     fresh = false;
     requests.write(job + "\n" + input + "\n" + output + "\n");
     requests.flush();

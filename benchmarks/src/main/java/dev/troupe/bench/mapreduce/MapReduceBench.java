@@ -196,7 +196,7 @@ public final class MapReduceBench {
   }
 
   /** Else a job that syncs would wait for what the generator or another system left unwritten. */
-  private static void settleDisk() throws IOException, InterruptedException {
+  static void settleDisk() throws IOException, InterruptedException {
     new ProcessBuilder("sync").inheritIO().start().waitFor();
   }
 

@@ -81,6 +81,14 @@ public record PeerJobs(Kind kind, String version, String classPath) implements J
     return new PeerJobs(kind, PeerLibraries.version(pom), classes + File.pathSeparator + libraries);
   }
 
+  /** Adds the libraries of Delta Lake, and fetches them if necessary. */
+  public PeerJobs withDeltaLake(Path programs, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    String pom = JobSources.ALL.text("delta.pom");
+    String delta = PeerLibraries.classPath(pom, programs.resolve("delta"), progress);
+    return new PeerJobs(kind, version, classPath + File.pathSeparator + delta);
+  }
+
   @Override
   public String name() {
     return kind.label;
@@ -98,7 +106,13 @@ public record PeerJobs(Kind kind, String version, String classPath) implements J
 
   @Override
   public JobRunner start(Path folder) throws IOException {
+    return start(folder, List.of());
+  }
+
+  /** Starts it with further options of the JVM. */
+  JvmRunner start(Path folder, List<String> options) throws IOException {
     List<String> arguments = new ArrayList<>(OPENED);
+    arguments.addAll(options);
     arguments.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", classPath));
     String reducers = Integer.toString(MapReducePlan.REDUCERS);
     arguments.addAll(List.of(kind.main, folder.toString(), reducers, kind.api));

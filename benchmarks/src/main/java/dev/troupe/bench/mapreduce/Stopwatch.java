@@ -34,9 +34,11 @@ final class Stopwatch {
   Stint time(JobKind kind, double megabytes) throws IOException, InterruptedException {
     List<Question> questions = kind == JobKind.HOUR ? Question.hour() : List.of();
     laps = new ArrayList<>();
-    Duration before = all.used();
-    Duration residentBefore = resident.used();
-    long begin = System.nanoTime();
+    return time(megabytes, () -> run(kind, questions));
+  }
+
+  private void run(JobKind kind, List<Question> questions)
+      throws IOException, InterruptedException {
     if (questions.isEmpty()) {
       runner.run(kind);
     }
@@ -45,6 +47,18 @@ final class Stopwatch {
       runner.ask(question);
       laps.add((System.nanoTime() - asked) / 1e9);
     }
+  }
+
+  /** What is timed. */
+  interface Job {
+    void run() throws IOException, InterruptedException;
+  }
+
+  Stint time(double megabytes, Job job) throws IOException, InterruptedException {
+    Duration before = all.used();
+    Duration residentBefore = resident.used();
+    long begin = System.nanoTime();
+    job.run();
     Duration time = Duration.ofNanos(System.nanoTime() - begin);
     Duration ofResident = resident.used().minus(residentBefore);
     Duration used = all.used().minus(before);

@@ -98,7 +98,7 @@ public record TroupeJobs(
   }
 
   @Override
-  public JobRunner start(Path folder) throws IOException, InterruptedException {
+  public ClusterRunner start(Path folder) throws IOException, InterruptedException {
     return ClusterRunner.start(where.nodes(folder, String.join("\n", tuning.settings())), this);
   }
 }
