@@ -22,6 +22,7 @@ import dev.troupe.mapreduce.migration.StageVersion;
 import dev.troupe.mapreduce.migration.Submissions;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.net.NodeClock;
 import java.util.Comparator;
 import java.util.List;
@@ -160,7 +161,11 @@ public final class Admission {
 
   public CompletionStage<JobPlan> plan(Submit submit, Optional<DoneJob> done) {
     planning.add(submit.job());
-    JobSpec spec = Submissions.withPatterns(JobKey.withDigest(submit.spec()));
+    // Tasks of release 0.6 know no blocks of groups.
+    JobSpec spec =
+        PipelineStage.withBlocks(
+            Submissions.withPatterns(JobKey.withDigest(submit.spec())),
+            workers.clusterVersion() >= 7);
     String job = submit.job();
     boolean onlyAsks = done.isPresent() && spec.inputs().isEmpty();
     Optional<String> refusal =

@@ -47,7 +47,7 @@ record LocalSteps(
     JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
     writers.put(output, spec);
     try {
-      return LocalRunner.toEnd(spec, loader.classLoader());
+      return LocalRunner.toEnd(PipelineStage.withBlocks(spec, true), loader.classLoader());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (TaskFailure e) {

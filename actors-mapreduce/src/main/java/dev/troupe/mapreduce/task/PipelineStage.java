@@ -2,7 +2,9 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
@@ -24,6 +26,12 @@ public record PipelineStage(String pipeline, String name, int number, int count,
   /** The parameter with the folder that the last stage's output will become. */
   public static final String OUTPUT = "job.stage.output";
 
+  /**
+   * The parameter with the number of reduce tasks, which lets the stage shuffle its groups in
+   * blocks. The result has the same bytes without it.
+   */
+  public static final String BLOCKS = "job.stage.blocks";
+
   /** Begins the work of a job that is followed by another one of the same stage. */
   public static final String PREPARES = "keys for the ";
 
@@ -36,6 +44,19 @@ public record PipelineStage(String pipeline, String name, int number, int count,
   /** Whether the job runs the user's lambdas, although its mapper and reducer are Troupe's. */
   public static boolean is(JobSpec job) {
     return job.parameters().containsKey(NUMBER);
+  }
+
+  /** The job with {@link #BLOCKS} if it is a stage, and may have them; else without. */
+  public static JobSpec withBlocks(JobSpec job, boolean allowed) {
+    if (!is(job)) {
+      return job;
+    }
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    parameters.remove(BLOCKS);
+    if (allowed && !job.isMapOnly()) {
+      parameters.put(BLOCKS, String.valueOf(job.reducers()));
+    }
+    return job.withParameters(parameters);
   }
 
   /** The id of the job's pipeline. Jobs with the same id have the same jars. */

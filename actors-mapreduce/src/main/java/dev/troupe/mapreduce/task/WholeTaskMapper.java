@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Mapper;
-import dev.troupe.mapreduce.task.batch.KeySieve;
+import dev.troupe.mapreduce.task.batch.Sieve;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -12,8 +12,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public interface WholeTaskMapper<K1, V1, K2, V2> extends Mapper<K1, V1, K2, V2> {
 
-  /** Once it has begun: drops rows that it need not see. */
-  default Optional<KeySieve> sieve() {
+  /** Once it has begun: takes away rows that it need not see as records. */
+  default Optional<Sieve> sieve() {
     return Optional.empty();
   }
 }

@@ -145,7 +145,7 @@ class WindowsTest {
             () -> run(running(ifAny(median(Sale::day)), null).operator, Map.of(), List.of()))
         .hasMessageContaining("cannot be running");
     List<Sale> many =
-        IntStream.range(0, 70_000).mapToObj(id -> new Sale(id, 7, 0, Optional.empty())).toList();
+        IntStream.range(0, 360_000).mapToObj(id -> new Sale(id, 7, 0, Optional.empty())).toList();
     Map<String, String> small = Map.of("job.heap-megabytes", "32");
     assertThatThrownBy(() -> run(running(countDistinct(Sale::id), null).operator, small, many))
         .hasMessageContaining("group 7 needs more than 8 MB");

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.formats;
 
+import dev.troupe.mapreduce.task.batch.ColumnVector;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
@@ -64,7 +65,7 @@ public record StoredType(
   public static StoredType decimal(int precision, int scale) {
     return new StoredType(
         Column.decimal("", precision, scale),
-        unscaled -> BigDecimal.valueOf(unscaled, scale),
+        new ColumnVector.OfDigits(scale),
         unscaled -> new BigDecimal(new BigInteger(unscaled), scale));
   }
 

@@ -3,8 +3,8 @@ package dev.troupe.mapreduce.pipeline.aggregate;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 
-/** The state of one aggregate for one group. */
-interface Accumulator {
+/** The state of one aggregate for one group, as an object. */
+interface Accumulator extends Scope.Receiver {
 
   /** Takes a row, on the map side. */
   void add(Object row);
@@ -15,7 +15,7 @@ interface Accumulator {
   /** Takes the state of later rows, on the reduce side. */
   void merge(ByteSource in);
 
-  /** Takes a value that was sent through a {@link Scope.Channel}, after all states. */
+  @Override
   default void receive(ByteSource value) {
     throw new IllegalStateException(getClass().getName() + " has sent no value");
   }

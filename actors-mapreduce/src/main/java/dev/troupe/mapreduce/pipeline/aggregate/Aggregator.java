@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.pipeline.aggregate;
 
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import java.io.Serializable;
-import java.util.function.Supplier;
 
 /** An aggregate as the plan holds it. */
 public abstract class Aggregator implements Serializable {
@@ -20,6 +19,11 @@ public abstract class Aggregator implements Serializable {
     return false;
   }
 
-  /** Makes an accumulator for each group of one task. */
-  abstract Supplier<Accumulator> open(RowType rows, Scope scope);
+  /** Whether a group's values must reach it in an order, which may be that of the input. */
+  boolean needsValuesInOrder() {
+    return needsSortedValues();
+  }
+
+  /** Makes its states for the groups of one task. */
+  abstract States open(RowType rows, Scope scope);
 }

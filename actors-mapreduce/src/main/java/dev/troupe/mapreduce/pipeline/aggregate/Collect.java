@@ -55,7 +55,11 @@ public final class Collect extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
+  States open(RowType rows, Scope scope) {
+    return new Accumulators(scope, accumulators(scope));
+  }
+
+  private Supplier<Accumulator> accumulators(Scope scope) {
     SortedValues values = new SortedValues(value, order, scope);
     // A char may take two bytes, and one byte of a nested list may become an object.
     Weight weight =

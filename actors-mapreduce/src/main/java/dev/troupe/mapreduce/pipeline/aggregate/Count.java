@@ -1,9 +1,11 @@
 package dev.troupe.mapreduce.pipeline.aggregate;
 
+import dev.troupe.mapreduce.pipeline.operator.Columns;
 import dev.troupe.mapreduce.pipeline.type.RowType;
+import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /** Counts rows. */
 public final class Count extends Aggregator {
@@ -18,31 +20,55 @@ public final class Count extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
-    return Counter::new;
+  States open(RowType rows, Scope scope) {
+    return new Counts(scope.cells());
   }
 
-  private static final class Counter implements Accumulator {
-    private long count;
+  /** Also counts for other aggregates. */
+  static final class Counts implements States {
+    private final Cells cells;
+    private final int word;
 
-    @Override
-    public void add(Object row) {
-      count++;
+    Counts(Cells cells) {
+      this.cells = cells;
+      word = cells.addWords(1);
+    }
+
+    long of(int group) {
+      return cells.get(group, word);
     }
 
     @Override
-    public void write(ByteSink out) {
-      out.putLong(count);
+    public void add(int group, Object row) {
+      cells.add(group, word, 1);
     }
 
     @Override
-    public void merge(ByteSource in) {
-      count += in.nextLong();
+    public boolean takesColumns(Predicate<UserFunction> isColumn) {
+      return true;
     }
 
     @Override
-    public Object result() {
-      return count;
+    public void addAll(int[] groups, Columns batch) {
+      int[] rows = batch.rows();
+      for (int i = 0; i < batch.count(); i++) {
+        cells.add(groups[rows[i]], word, 1);
+      }
+    }
+
+    @Override
+    public void write(int group, Layout layout, ByteSink out) {
+      layout.put(of(group), out);
+    }
+
+    @Override
+    public void merge(int group, Layout layout, ByteSource in) {
+      cells.add(group, word, layout.next(in));
+    }
+
+    @Override
+    public Object result(int group) {
+      return of(group);
     }
   }
 }

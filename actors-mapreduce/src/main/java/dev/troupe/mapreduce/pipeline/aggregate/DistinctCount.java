@@ -1,23 +1,26 @@
 package dev.troupe.mapreduce.pipeline.aggregate;
 
+import dev.troupe.mapreduce.pipeline.operator.Columns;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.ColumnValues;
+import dev.troupe.mapreduce.task.batch.RowBatch;
+import dev.troupe.mapreduce.task.sort.KeyTable;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
+import dev.troupe.mapreduce.task.type.WholeNumbers;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
-/** Counts different values. The shuffle sorts them, so a group may have more than fit in memory. */
+/**
+ * Counts different values. They go through the shuffle, so a group may have more than fit in
+ * memory.
+ */
 public final class DistinctCount extends Aggregator {
   private static final long serialVersionUID = 1;
-
-  /** Of a set, and of each of its entries beside the value's bytes. */
-  private static final int ENTRY_BYTES = 128;
 
   private final UserFunction value;
 
@@ -37,66 +40,132 @@ public final class DistinctCount extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
-    Shared shared =
-        new Shared(value, value.result().keyCodec(), scope.newSink(), scope.channel(true), scope);
-    return () -> {
-      Values values = new Values(shared);
-      shared.channel.deliverTo(values);
-      scope.charge(ENTRY_BYTES);
-      return values;
-    };
+  States open(RowType rows, Scope scope) {
+    return new Different(scope);
   }
 
-  private record Shared(
-      UserFunction value,
-      Codec<Object> codec,
-      ByteSink bytes,
-      Scope.Channel channel,
-      Scope scope) {}
+  private final class Different implements States, Scope.Receiver {
+    private final Function<Object, Object> code = value.as();
+    private final Codec<Object> codec = value.result().keyCodec();
+    private final Scope scope;
+    private final Scope.Channel channel;
+    private final Count.Counts counts;
+    private final ByteSink bytes;
+    private final KeyTable.Batch entries = new KeyTable.Batch(RowBatch.MOST_ROWS);
+    private final int[] groupOfEntry = new int[RowBatch.MOST_ROWS];
 
-  private static final class Values implements Accumulator {
-    private final Shared shared;
-    private final Set<ByteBuffer> sent = new HashSet<>();
+    /** Where each entry has its value. */
+    private final int[] offsets = new int[RowBatch.MOST_ROWS];
+
+    /** Each value behind the number of its group. */
+    private final KeyTable sent = new KeyTable();
+
     private ByteBuffer last;
-    private long count;
 
-    Values(Shared shared) {
-      this.shared = shared;
+    Different(Scope scope) {
+      this.scope = scope;
+      counts = new Count.Counts(scope.cells());
+      bytes = scope.newSink();
+      channel = scope.channel(true);
+      channel.deliverTo(this);
     }
 
     @Override
-    public void add(Object row) {
-      Function<Object, Object> code = shared.value.as();
-      Object own = shared.value.nonNull(code.apply(row));
-      if (own instanceof Optional<?> optional && optional.isEmpty()) {
-        return;
-      }
-      shared.bytes.clear();
-      shared.codec.write(own, shared.bytes);
-      if (sent.add(ByteBuffer.wrap(shared.bytes.toBytes()))) {
-        shared.scope.charge((long) ENTRY_BYTES + shared.bytes.length());
-        shared.channel.send(shared.bytes);
+    public void add(int group, Object row) {
+      Object own = value.nonNull(code.apply(row));
+      if (!(own instanceof Optional<?> optional && optional.isEmpty())) {
+        entries.clear();
+        enter(0, group, own);
+        sendNew(1);
       }
     }
 
     @Override
-    public void write(ByteSink out) {}
+    public boolean takesColumns(Predicate<UserFunction> isColumn) {
+      return isColumn.test(value);
+    }
 
     @Override
-    public void merge(ByteSource in) {}
+    public void addAll(int[] groups, Columns batch) {
+      ColumnValues values = batch.of(value);
+      boolean optional = value.result().isOptional();
+      entries.clear();
+      int count = 0;
+      for (int i = 0; i < batch.count(); i++) {
+        int row = batch.rows()[i];
+        if (values.isPresent(row)) {
+          enter(count++, groups[row], optional ? values.component(row) : values.present(row));
+        }
+      }
+      sendNew(count);
+    }
+
+    private void enter(int index, int group, Object own) {
+      ByteSink out = entries.bytes();
+      int before = out.length();
+      WholeNumbers.write(group, out);
+      groupOfEntry[index] = group;
+      offsets[index] = out.length() - before;
+      codec.write(own, out);
+      bytes.clear();
+      bytes.reserve(
+          out.length() - before - offsets[index] + 1); // fails for a value that is too long
+      entries.endKey();
+    }
+
+    private void sendNew(int count) {
+      long before = sent.bytes();
+      sent.prefetch(entries);
+      for (int i = 0; i < count; i++) {
+        int known = sent.size();
+        if (sent.number(entries, i) == known) {
+          bytes.clear();
+          entries.write(i, offsets[i], bytes);
+          channel.send(groupOfEntry[i], bytes);
+        }
+      }
+      scope.charge(sent.bytes() - before);
+    }
+
+    /** Only a reduce task has counted anything, and only one that gets blocks writes states. */
+    @Override
+    public void write(int group, Layout layout, ByteSink out) {
+      if (layout == Layout.COMPACT) {
+        counts.write(group, layout, out);
+      }
+    }
+
+    @Override
+    public void merge(int group, Layout layout, ByteSource in) {
+      if (layout == Layout.COMPACT) {
+        counts.merge(group, layout, in);
+      }
+    }
 
     @Override
     public void receive(ByteSource in) {
       int length = in.remaining();
       ByteBuffer next = ByteBuffer.wrap(in.array(), in.advance(length), length);
-      count += next.equals(last) ? 0 : 1;
+      if (!next.equals(last)) {
+        receiveDifferent(0);
+      }
       last = next;
     }
 
     @Override
-    public Object result() {
-      return count;
+    public void receiveDifferent(int group) {
+      counts.add(group, null);
+    }
+
+    @Override
+    public Object result(int group) {
+      return counts.of(group);
+    }
+
+    @Override
+    public void clear() {
+      sent.clear();
+      last = null;
     }
   }
 }

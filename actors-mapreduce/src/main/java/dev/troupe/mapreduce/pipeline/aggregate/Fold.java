@@ -68,7 +68,16 @@ public final class Fold extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
+  boolean needsValuesInOrder() {
+    return type.rounds();
+  }
+
+  @Override
+  States open(RowType rows, Scope scope) {
+    return new Accumulators(scope, accumulators(rows, scope));
+  }
+
+  private Supplier<Accumulator> accumulators(RowType rows, Scope scope) {
     Codec<Object> states = type.codec();
     ByteSink bytes = scope.newSink();
     if (!type.rounds()) {
@@ -147,6 +156,9 @@ public final class Fold extends Aggregator {
     private long nextMeasured;
     private int size;
 
+    /** The bytes of the states that were merged since it was measured. */
+    private long unmeasured;
+
     Combined(Codec<Object> states, ByteSink bytes, Scope scope) {
       super(states);
       this.states = states;
@@ -160,11 +172,15 @@ public final class Fold extends Aggregator {
       // A state may grow with its rows. Measuring it ever more rarely costs little in all.
       if (++rows > nextMeasured) {
         nextMeasured = rows + rows / 2;
-        bytes.clear();
-        write(bytes);
-        scope.charge((long) HEAP_PER_BYTE * (bytes.length() - size));
-        size = bytes.length();
+        measure();
       }
+    }
+
+    private void measure() {
+      bytes.clear();
+      write(bytes);
+      scope.charge((long) HEAP_PER_BYTE * (bytes.length() - size));
+      size = bytes.length();
     }
 
     @Override
@@ -174,7 +190,13 @@ public final class Fold extends Aggregator {
 
     @Override
     public void merge(ByteSource in) {
+      unmeasured += in.remaining();
       take(combine, read(states, in));
+      unmeasured -= in.remaining();
+      if (unmeasured > size / 2) {
+        unmeasured = 0;
+        measure();
+      }
     }
   }
 

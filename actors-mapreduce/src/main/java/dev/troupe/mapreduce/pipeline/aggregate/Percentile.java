@@ -36,7 +36,7 @@ public final class Percentile extends Aggregator {
 
   /** SQL's {@code percentile_cont}, as a double. */
   public static Aggregator continuous(UserFunction value, double fraction) {
-    if (ExactSum.of(value.result().raw()).isEmpty()) {
+    if (!ExactSums.adds(value.result().raw())) {
       throw value
           .site()
           .mistake(
@@ -62,7 +62,11 @@ public final class Percentile extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
+  States open(RowType rows, Scope scope) {
+    return new Accumulators(scope, accumulators(scope));
+  }
+
+  private Supplier<Accumulator> accumulators(Scope scope) {
     SortedValues values = new SortedValues(value, SortKey.NONE, scope);
     return () -> {
       Neighbours state = new Neighbours(values);

@@ -1,12 +1,16 @@
 package dev.troupe.mapreduce.pipeline.aggregate;
 
+import dev.troupe.mapreduce.pipeline.operator.Columns;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.ColumnValues;
+import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /** Aggregates the values that are not missing, and has no result without any. */
 public final class Present extends Aggregator {
@@ -41,52 +45,87 @@ public final class Present extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
-    Supplier<Accumulator> states = inner.open(values(rows), scope);
-    return () -> new IfAny(states.get());
+  boolean needsValuesInOrder() {
+    return inner.needsValuesInOrder();
   }
 
-  private final class IfAny implements Accumulator {
-    private final Accumulator state;
-    private boolean any;
+  @Override
+  States open(RowType rows, Scope scope) {
+    return new IfAny(scope.cells(), inner.open(values(rows), scope));
+  }
 
-    IfAny(Accumulator state) {
-      this.state = state;
+  private final class IfAny implements States {
+    private final Cells cells;
+    private final States states;
+    private final int any;
+    private final int[] present = new int[RowBatch.MOST_ROWS];
+
+    IfAny(Cells cells, States states) {
+      this.cells = cells;
+      this.states = states;
+      any = cells.addWords(1);
     }
 
     @Override
-    public void add(Object row) {
+    public void add(int group, Object row) {
       Object value = row;
       if (column != null) {
         Function<Object, Object> code = column.as();
         value = ((Optional<?>) column.nonNull(code.apply(row))).orElse(null);
       }
       if (value != null) {
-        any = true;
-        state.add(value);
+        cells.set(group, any, 1);
+        states.add(group, value);
       }
     }
 
     @Override
-    public void write(ByteSink out) {
-      out.put(any ? 1 : 0);
-      state.write(out);
+    public boolean takesColumns(Predicate<UserFunction> isColumn) {
+      return column == null
+          ? states.takesColumns(isColumn)
+          : isColumn.test(column) && states.takesColumns(UserFunction::isIdentity);
     }
 
     @Override
-    public void merge(ByteSource in) {
-      any |= in.next() == 1;
-      state.merge(in);
+    public void addAll(int[] groups, Columns batch) {
+      ColumnValues values = column == null ? null : batch.of(column);
+      int count = 0;
+      for (int i = 0; i < batch.count(); i++) {
+        int row = batch.rows()[i];
+        if (values == null || values.isPresent(row)) {
+          cells.set(groups[row], any, 1);
+          present[count++] = row;
+        }
+      }
+      states.addAll(
+          groups, values == null ? batch : new Columns(List.of(), same -> values, present, count));
     }
 
     @Override
-    public Object result() {
-      return any ? Optional.of(state.result()) : Optional.empty();
+    public void write(int group, Layout layout, ByteSink out) {
+      out.put((int) cells.get(group, any));
+      states.write(group, layout, out);
     }
 
     @Override
-    public Object resultSoFar() {
-      return any ? Optional.of(state.resultSoFar()) : Optional.empty();
+    public void merge(int group, Layout layout, ByteSource in) {
+      cells.set(group, any, cells.get(group, any) | in.next());
+      states.merge(group, layout, in);
+    }
+
+    @Override
+    public Object result(int group) {
+      return cells.get(group, any) == 1 ? Optional.of(states.result(group)) : Optional.empty();
+    }
+
+    @Override
+    public Object resultSoFar(int group) {
+      return cells.get(group, any) == 1 ? Optional.of(states.resultSoFar(group)) : Optional.empty();
+    }
+
+    @Override
+    public void clear() {
+      states.clear();
     }
   }
 }

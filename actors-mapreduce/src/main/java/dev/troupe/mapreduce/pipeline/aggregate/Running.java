@@ -14,7 +14,6 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** The shuffle that passes each row of a sorted group with the aggregate of the rows up to it. */
 public record Running(
@@ -67,23 +66,26 @@ public record Running(
     private static final long serialVersionUID = 1;
 
     private final transient Task task;
-    private final transient Supplier<Accumulator> accumulators;
+    private final transient Cells cells = new Cells();
+    private final transient States states;
     private final long maxBytes;
     private long bytes;
 
     InTask(Task task) {
       this.task = task;
       maxBytes = Task.quarterOfHeap(task.parameters());
-      accumulators = aggregator.open(rows, this);
+      states = aggregator.open(rows, this);
     }
 
     @Override
     public void apply(Object own, Iterable<Object> group, Consumer<Object> out) {
       BiFunction<Object, Object, Object> code = result.as();
       bytes = 0;
-      Accumulator state = accumulators.get();
+      cells.clear();
+      states.clear();
+      cells.begin();
       for (Object row : group) {
-        state.add(row);
+        states.add(0, row);
         if (bytes > maxBytes) {
           throw result
               .site()
@@ -91,14 +93,14 @@ public record Running(
                   "the running aggregate of the group %.200s needs more than %s MB, a quarter of a task's heap; raise -D job.heap-megabytes"
                       .formatted(own, maxBytes >> 20));
         }
-        out.accept(code.apply(row, state.resultSoFar()));
+        out.accept(code.apply(row, states.resultSoFar(0)));
       }
     }
 
     @Override
     public Channel channel(boolean sorted) {
       return new Channel() {
-        private Accumulator receiver;
+        private Scope.Receiver receiver;
 
         @Override
         public void send(ByteSink value) {
@@ -106,10 +108,15 @@ public record Running(
         }
 
         @Override
-        public void deliverTo(Accumulator next) {
+        public void deliverTo(Scope.Receiver next) {
           receiver = next;
         }
       };
+    }
+
+    @Override
+    public Cells cells() {
+      return cells;
     }
 
     @Override

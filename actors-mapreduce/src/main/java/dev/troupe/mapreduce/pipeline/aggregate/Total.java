@@ -1,13 +1,14 @@
 package dev.troupe.mapreduce.pipeline.aggregate;
 
+import dev.troupe.mapreduce.pipeline.operator.Columns;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.ColumnValues;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /** The sum or the mean of numbers. */
 public final class Total extends Aggregator {
@@ -17,7 +18,7 @@ public final class Total extends Aggregator {
   private final boolean mean;
 
   private Total(UserFunction value, boolean mean) {
-    if (ExactSum.of(value.result().raw()).isEmpty()) {
+    if (!ExactSums.adds(value.result().raw())) {
       throw value
           .site()
           .mistake("only int, long, float, double and BigDecimal are added, not " + value.result());
@@ -42,72 +43,94 @@ public final class Total extends Aggregator {
   }
 
   @Override
-  Supplier<Accumulator> open(RowType rows, Scope scope) {
-    Supplier<ExactSum> sums = ExactSum.of(value.result().raw()).orElseThrow();
-    return () -> new Terms(value.as(), sums.get());
+  States open(RowType rows, Scope scope) {
+    return new Terms(scope);
   }
 
-  private Object sumOf(ExactSum sum) {
-    Class<?> type = value.result().raw();
-    if (type == Double.class) {
-      return sum.rounded();
-    } else if (type == Float.class) {
-      return (float) sum.rounded();
-    } else if (type == BigDecimal.class) {
-      return sum.exact();
-    }
-    try {
-      return type == Long.class
-          ? (Object) sum.exact().longValueExact()
-          : (Object) sum.exact().intValueExact();
-    } catch (ArithmeticException e) {
-      String remedy = type == Long.class ? "a long; add BigDecimals" : "an int; cast to long";
-      throw value.site().mistake("the sum " + sum.exact() + " does not fit " + remedy, e);
-    }
-  }
+  private final class Terms implements States {
+    private final Function<Object, Object> code = value.as();
+    private final ExactSums sums;
 
-  private double meanOf(ExactSum sum, long count) {
-    if (count == 0) {
-      throw value.site().mistake("an empty table has no mean; ifAny(...) gives an Optional");
-    }
-    return sum.infinite() != 0
-        ? sum.infinite()
-        : sum.exact().divide(BigDecimal.valueOf(count), MathContext.DECIMAL128).doubleValue();
-  }
+    /** Null for a sum. */
+    private final Count.Counts counts;
 
-  private final class Terms implements Accumulator {
-    private final Function<Object, Object> code;
-    private final ExactSum sum;
-    private long count;
-
-    Terms(Function<Object, Object> code, ExactSum sum) {
-      this.code = code;
-      this.sum = sum;
+    Terms(Scope scope) {
+      sums = ExactSums.of(value.result().raw(), scope);
+      counts = mean ? new Count.Counts(scope.cells()) : null;
     }
 
     @Override
-    public void add(Object row) {
-      sum.add(value.nonNull(code.apply(row)));
-      count++;
-    }
-
-    @Override
-    public void write(ByteSink out) {
-      sum.write(out);
+    public void add(int group, Object row) {
+      sums.add(group, value.nonNull(code.apply(row)));
       if (mean) {
-        out.putLong(count);
+        counts.add(group, row);
       }
     }
 
     @Override
-    public void merge(ByteSource in) {
-      sum.merge(in);
-      count += mean ? in.nextLong() : 0;
+    public boolean takesColumns(Predicate<UserFunction> isColumn) {
+      return isColumn.test(value);
     }
 
     @Override
-    public Object result() {
-      return mean ? (Object) meanOf(sum, count) : sumOf(sum);
+    public void addAll(int[] groups, Columns batch) {
+      ColumnValues terms = batch.of(value);
+      int[] rows = batch.rows();
+      if (terms.hasNumbers()) {
+        sums.addAll(groups, terms, rows, batch.count());
+      } else {
+        for (int i = 0; i < batch.count(); i++) {
+          sums.add(groups[rows[i]], terms.present(rows[i]));
+        }
+      }
+      if (mean) {
+        counts.addAll(groups, batch);
+      }
+    }
+
+    @Override
+    public void write(int group, Layout layout, ByteSink out) {
+      sums.write(group, layout, out);
+      if (mean) {
+        counts.write(group, layout, out);
+      }
+    }
+
+    @Override
+    public void merge(int group, Layout layout, ByteSource in) {
+      sums.merge(group, layout, in);
+      if (mean) {
+        counts.merge(group, layout, in);
+      }
+    }
+
+    @Override
+    public Object result(int group) {
+      if (!mean) {
+        return sum(group);
+      } else if (counts.of(group) == 0) {
+        throw value.site().mistake("an empty table has no mean; ifAny(...) gives an Optional");
+      }
+      return sums.mean(group, counts.of(group));
+    }
+
+    private Object sum(int group) {
+      Class<?> type = value.result().raw();
+      if (type == Double.class) {
+        return sums.rounded(group);
+      } else if (type == Float.class) {
+        return (float) sums.rounded(group);
+      }
+      BigDecimal sum = sums.exact(group);
+      if (type == BigDecimal.class) {
+        return sum;
+      }
+      try {
+        return type == Long.class ? (Object) sum.longValueExact() : (Object) sum.intValueExact();
+      } catch (ArithmeticException e) {
+        String remedy = type == Long.class ? "a long; add BigDecimals" : "an int; cast to long";
+        throw value.site().mistake("the sum " + sum + " does not fit " + remedy, e);
+      }
     }
   }
 }

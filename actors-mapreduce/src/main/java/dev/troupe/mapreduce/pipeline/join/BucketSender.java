@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.task.batch.KeySieve;
+import dev.troupe.mapreduce.task.batch.Sieve;
 import dev.troupe.mapreduce.task.sort.KeyHash;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -41,7 +42,7 @@ final class BucketSender implements Sink {
   /** Takes the bytes of a row that is not sent. */
   private final ByteSink unsent;
 
-  private final Optional<KeySieve> sieve;
+  private final Optional<Sieve> sieve;
   private long dropped;
 
   BucketSender(
@@ -69,7 +70,7 @@ final class BucketSender implements Sink {
   }
 
   @Override
-  public Optional<KeySieve> sieve() {
+  public Optional<Sieve> sieve() {
     return sieve;
   }
 
@@ -139,7 +140,7 @@ final class BucketSender implements Sink {
         send(bucket, Entries.FIRST);
       }
     }
-    dropped += sieve.map(KeySieve::dropped).orElse(0L);
+    dropped += sieve.map(Sieve::dropped).orElse(0L);
     if (dropped > 0) {
       task.count(FilteredJoin.DROPPED, dropped);
     }

@@ -1,11 +1,9 @@
 package dev.troupe.mapreduce.pipeline.join;
 
 import dev.troupe.mapreduce.pipeline.operator.Shuffle;
-import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.type.Site;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +24,7 @@ public record FilteredJoin(BucketJoin plain, int gathered) implements Shuffle {
   }
 
   @Override
-  public BiConsumer<ShuffleKey, byte[]> relay(Task task) {
+  public Relay relay(Task task) {
     return (key, value) -> {
       if (!KeyGathering.isOfFilter(key)) {
         task.emit(key, value);

@@ -13,7 +13,6 @@ import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -47,7 +46,7 @@ public record KeyGathering(JoinSpec join) implements Shuffle {
   }
 
   @Override
-  public BiConsumer<ShuffleKey, byte[]> relay(Task task) {
+  public Relay relay(Task task) {
     ByteBuffer hashes = ByteBuffer.allocate(pieceBytes(task));
     return (key, block) -> {
       task.emit(key, block);

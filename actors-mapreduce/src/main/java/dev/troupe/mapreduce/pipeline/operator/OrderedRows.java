@@ -7,11 +7,10 @@ import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
-import java.util.Arrays;
 import java.util.Iterator;
-import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The shuffle that sorts rows within their groups. A sort has one group, a top keeps the first rows
@@ -31,11 +30,6 @@ public record OrderedRows(
     Site site)
     implements Shuffle {
   private static final long ALL = Long.MAX_VALUE;
-
-  /** Of a queue, and of each array in it beside its bytes. */
-  private static final int QUEUE_BYTES = 112;
-
-  private static final int ARRAY_BYTES = 32;
 
   /** All rows in one order. */
   public static Shuffle sort(RowType rows, SortKey order, Site site) {
@@ -94,70 +88,42 @@ public record OrderedRows(
 
   @Override
   public Sink sender(int table, Task task) {
-    return new Sender(this, task);
+    if (limit != ALL) {
+      Pairs pairs = task.sendsBlocks() ? new PairBlocks(task, false) : Pairs.single(task);
+      return new GroupSender(out -> new FirstRows(this, out, task), pairs, task);
+    }
+    Function<Object, Object> keyOf = key.code();
+    Codec<Object> keys = key.type().keyCodec();
+    BiConsumer<Object, ByteSink> orderOf = order.writer();
+    Codec<Object> codec = rows.codec();
+    ByteSink group = task.newSink();
+    ByteSink place = task.newSink();
+    ByteSink value = task.newSink();
+    Pairs out = Pairs.single(task);
+    return row -> {
+      group.clear();
+      keys.write(keyOf.apply(row), group);
+      place.clear();
+      orderOf.accept(row, place);
+      value.clear();
+      codec.write(row, value);
+      out.add(group, place, value);
+    };
   }
 
-  /** The orders of the best rows that one task has sent for a group, with the worst in front. */
-  private record Group(ShuffleKey key, PriorityQueue<byte[]> best) {}
-
-  /** Leaves out each row that cannot be among its group's first, as enough better ones are sent. */
-  private static final class Sender implements Sink {
-    private final long limit;
-    private final Task task;
-    private final GroupTable<Group> groups;
-    private final BiConsumer<Object, ByteSink> order;
-    private final Codec<Object> codec;
-    private final ByteSink bytes;
-
-    Sender(OrderedRows shuffle, Task task) {
-      this.task = task;
-      limit = shuffle.limit;
-      groups = new GroupTable<>(shuffle.key, task, this::newGroup);
-      order = shuffle.order.writer();
-      codec = shuffle.rows.codec();
-      bytes = task.newSink();
-    }
-
-    private Group newGroup(byte[] key) {
-      groups.charge(QUEUE_BYTES);
-      return new Group(
-          new ShuffleKey(key, ShuffleKey.none()),
-          new PriorityQueue<>(1, (one, other) -> Arrays.compareUnsigned(other, one)));
-    }
-
-    @Override
-    public void accept(Object row) {
-      Group group = groups.of(row);
-      bytes.clear();
-      order.accept(row, bytes);
-      if (group.best.size() == limit && !isBefore(group.best.element())) {
-        return;
-      }
-      byte[] place = bytes.toBytes();
-      if (limit != ALL) {
-        remember(group.best, place);
-      }
-      bytes.clear();
-      codec.write(row, bytes);
-      task.emit(new ShuffleKey(group.key.group(), place), bytes.toBytes());
-      if (groups.isFull()) {
-        groups.drain(sent -> {});
-      }
-    }
-
-    private boolean isBefore(byte[] worst) {
-      return Arrays.compareUnsigned(bytes.array(), 0, bytes.length(), worst, 0, worst.length) < 0;
-    }
-
-    private void remember(PriorityQueue<byte[]> best, byte[] place) {
-      best.add(place);
-      groups.charge(
-          best.size() > limit ? place.length - best.remove().length : place.length + ARRAY_BYTES);
-    }
+  @Override
+  public Relay relay(Task task) {
+    return limit != ALL && task.sendsBlocks() ? new PairBlocks(task, false).relay() : task::emit;
   }
 
   @Override
   public Receiver receiver(Consumer<Object> next, Task task) {
+    return limit != ALL && task.receivesBlocks()
+        ? new GroupReceiver(out -> new FirstRows(this, out, task), ofSorted(next, task), next, task)
+        : ofSorted(next, task);
+  }
+
+  private Receiver ofSorted(Consumer<Object> next, Task task) {
     Codec<Object> codec = rows.codec();
     if (function == null) {
       return (group, values) -> {

@@ -31,11 +31,16 @@ public interface Shuffle extends Serializable {
     default void finish() {}
   }
 
+  /** Takes stored pairs, and may hold some back until they end. */
+  interface Relay extends BiConsumer<ShuffleKey, byte[]> {
+    default void finish() {}
+  }
+
   /** The map side, which makes pairs of the rows of one of the operator's tables. */
   Sink sender(int table, Task task);
 
   /** Takes the pairs that an earlier stage has made with a {@link #sender}. */
-  default BiConsumer<ShuffleKey, byte[]> relay(Task task) {
+  default Relay relay(Task task) {
     return task::emit;
   }
 

@@ -61,6 +61,11 @@ public record SortKey(List<Part> parts) implements Serializable {
         Stream.concat(parts.stream(), Stream.of(new Part(value, descending))).toList());
   }
 
+  /** For each part, what appends the bytes of its value. */
+  List<BiConsumer<Object, ByteSink>> valueWriters() {
+    return parts.stream().map(part -> part.writer(part.value.result())).toList();
+  }
+
   /** Appends a row's bytes. */
   public BiConsumer<Object, ByteSink> writer() {
     return parts.stream().map(Part::writer).reduce(BiConsumer::andThen).orElse((row, out) -> {});

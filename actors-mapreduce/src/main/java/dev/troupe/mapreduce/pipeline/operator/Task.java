@@ -17,6 +17,18 @@ public interface Task {
   /** Sends a pair to the shuffle, or to the file that a later stage reads. */
   void emit(ShuffleKey key, byte[] value);
 
+  /** Whether its job's shuffle may have {@link PairBlocks}, and it emits to that shuffle. */
+  boolean sendsBlocks();
+
+  /** Whether its job's shuffle may have them. */
+  boolean receivesBlocks();
+
+  /** The number of its job's reduce tasks. */
+  int partitions();
+
+  /** The bytes of the heap that its broadcast tables leave. No result may depend on them. */
+  long memory();
+
   /** Adds a row to the pipeline's result. */
   void write(Object row);
 
@@ -38,5 +50,10 @@ public interface Task {
   /** An empty buffer for one key or row. */
   default ByteSink newSink() {
     return new ByteSink(InputParameters.maxRecord(parameters()));
+  }
+
+  /** An empty buffer for bytes that the engine never takes for one key or value. */
+  static ByteSink unboundedSink() {
+    return new ByteSink(Integer.MAX_VALUE - 8);
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.pipeline.operator;
 
 import dev.troupe.mapreduce.pipeline.type.Site;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.ColumnValues;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.table.RecordColumns;
 import java.lang.reflect.RecordComponent;
@@ -64,6 +65,54 @@ public record Where(UserFunction column, ValueSet values) implements Step {
         next.accept(row);
       }
     };
+  }
+
+  /** Moves the rows that pass to the front, and returns their number. */
+  int retain(ColumnValues own, int[] rows, int count) {
+    Class<?> type =
+        (column.result().isOptional() ? column.result().element() : column.result()).raw();
+    if (own.hasNumbers()
+        && type != BigDecimal.class
+        && values instanceof ValueSet.Range range
+        && Stream.of(range.least(), range.greatest())
+            .allMatch(end -> end == null || type.isInstance(end))) {
+      return retainBetween(range, own, rows, count);
+    }
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      int row = rows[i];
+      rows[kept] = row;
+      kept += own.isPresent(row) && values.contains(own.present(row)) ? 1 : 0;
+    }
+    return kept;
+  }
+
+  private static int retainBetween(ValueSet.Range range, ColumnValues own, int[] rows, int count) {
+    boolean whole = own.hasWholeNumbers();
+    long least = range.least() == null ? Long.MIN_VALUE : rank((Number) range.least());
+    long greatest = range.greatest() == null ? Long.MAX_VALUE : rank((Number) range.greatest());
+    boolean withLeast = range.withLeast() || range.least() == null;
+    boolean withGreatest = range.withGreatest() || range.greatest() == null;
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      int row = rows[i];
+      long rank = whole ? own.number(row) : rank(Double.longBitsToDouble(own.number(row)));
+      rows[kept] = row;
+      boolean above = withLeast ? rank >= least : rank > least;
+      boolean below = withGreatest ? rank <= greatest : rank < greatest;
+      kept += (above ? 1 : 0) & (below ? 1 : 0) & (own.isPresent(row) ? 1 : 0);
+    }
+    return kept;
+  }
+
+  private static long rank(Number end) {
+    return end instanceof Double wide ? rank(wide.doubleValue()) : end.longValue();
+  }
+
+  /** Has the order of {@link RowFilter#compare}. */
+  private static long rank(double number) {
+    long bits = Double.doubleToLongBits(number + 0.0);
+    return bits ^ ((bits >> 63) >>> 1);
   }
 
   /** The filter as a reader of such records can apply it to stored values, if it can. */

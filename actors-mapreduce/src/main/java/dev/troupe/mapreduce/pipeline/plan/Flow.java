@@ -1,11 +1,12 @@
 package dev.troupe.mapreduce.pipeline.plan;
 
 import dev.troupe.mapreduce.pipeline.join.BroadcastJoin;
+import dev.troupe.mapreduce.pipeline.operator.ColumnSieve;
 import dev.troupe.mapreduce.pipeline.operator.Sink;
 import dev.troupe.mapreduce.pipeline.operator.Step;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.type.Site;
-import dev.troupe.mapreduce.task.batch.KeySieve;
+import dev.troupe.mapreduce.task.batch.Sieve;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +21,14 @@ public record Flow(List<Step> steps, Destination end) implements Serializable {
     private final Sink end;
     private final Consumer<Object> first;
     private final Site site;
+    private final List<Step> steps;
+    private Optional<ColumnSieve> onColumns = Optional.empty();
     private long rows;
 
     private Running(Flow flow, Task task) {
       end = flow.end.open(task);
       site = flow.end.site();
+      steps = flow.steps;
       Consumer<Object> next =
           row -> {
             rows++;
@@ -46,13 +50,20 @@ public record Flow(List<Step> steps, Destination end) implements Serializable {
     }
 
     /** That of its destination, which knows nothing of the steps. */
-    public Optional<KeySieve> sieve() {
+    public Optional<Sieve> sieve() {
       return end.sieve();
+    }
+
+    /** Does what it can before the rows become such records. */
+    public Optional<Sieve> onColumns(Class<?> record) {
+      onColumns = ColumnSieve.of(record, steps, end);
+      return onColumns.map(Sieve.class::cast);
     }
 
     /** Ends the flow, and tells how many rows have reached its destination. */
     public long finish() {
       try {
+        onColumns.ifPresent(ColumnSieve::finish);
         end.finish();
       } catch (RuntimeException e) {
         throw Site.blame(site, e);

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Optional;
 
 /** Gives the engine the types, the mapper and the reducer of a job that is a pipeline's stage. */
@@ -61,10 +62,12 @@ public final class StageClasses {
 
   /** The part of a sort buffer that the job's tasks may use: broadcast tables take the rest. */
   public int sortBytes(int usual) {
-    return SideFiles.of(job.parameters()).keySet().stream()
-            .anyMatch(name -> name.startsWith(StageJob.BROADCAST_FILE))
-        ? usual / 2
-        : usual;
+    return hasBroadcasts(job.parameters()) ? usual / 2 : usual;
+  }
+
+  static boolean hasBroadcasts(Map<String, String> parameters) {
+    return SideFiles.of(parameters).keySet().stream()
+        .anyMatch(name -> name.startsWith(StageJob.BROADCAST_FILE));
   }
 
   /** Says what the mapper takes and emits. */

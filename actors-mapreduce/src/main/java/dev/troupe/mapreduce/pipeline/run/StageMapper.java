@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.pipeline.run;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.pipeline.operator.RowBlocks;
+import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
@@ -10,10 +11,9 @@ import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.AttemptScoped;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.WholeTaskMapper;
-import dev.troupe.mapreduce.task.batch.KeySieve;
+import dev.troupe.mapreduce.task.batch.Sieve;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,6 +27,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   private StageTask task;
   private boolean readsSource;
   private boolean onlyMaps;
+  private boolean skipsBadRecords;
   private boolean writesResult;
 
   /** Null if the input has the shuffle's pairs already. */
@@ -36,9 +37,9 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   private Consumer<Object> input;
 
   /** Takes the pairs if there is no flow. */
-  private BiConsumer<ShuffleKey, byte[]> relay;
+  private Shuffle.Relay relay;
 
-  private Optional<KeySieve> sieve = Optional.empty();
+  private Optional<Sieve> sieve = Optional.empty();
   private long rows;
 
   StageMapper(ClassLoader loader) {
@@ -48,6 +49,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   @Override
   public void open(AttemptScoped.Scope scope) {
     id = scope.id().task();
+    skipsBadRecords = scope.job().skipBadRecords();
   }
 
   @Override
@@ -71,13 +73,18 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
     } else if (task.lists() != null) {
       Function<Object, Object> listed = task.lists().rowsOf((Node.Source) feed.origin());
       input = line -> flow.input().accept(listed.apply(line));
-    } else if (feed.declared().size() == feed.flow().steps().size()) {
-      sieve = flow.sieve(); // any other step runs the user's code, which must see each row
+    } else {
+      if (feed.declared().size() == feed.flow().steps().size()) {
+        sieve = flow.sieve(); // any other step runs the user's code, which must see each row
+      }
+      if (sieve.isEmpty() && !skipsBadRecords) {
+        sieve = flow.onColumns(((Node.Source) feed.origin()).type().raw());
+      }
     }
   }
 
   @Override
-  public Optional<KeySieve> sieve() {
+  public Optional<Sieve> sieve() {
     return sieve;
   }
 
@@ -98,8 +105,11 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   @Override
   public void end(Context<K2, V2> context) {
     long passedOn = flow == null ? 0 : flow.finish();
+    if (relay != null) {
+      relay.finish();
+    }
     task.finish();
-    context.count(StageJob.ROWS_IN, rows + sieve.map(KeySieve::dropped).orElse(0L));
+    context.count(StageJob.ROWS_IN, rows + sieve.map(Sieve::dropped).orElse(0L));
     context.count(StageJob.ROWS_OUT, onlyMaps ? passedOn : 0);
     if (onlyMaps && !writesResult) {
       task.endFile(passedOn);

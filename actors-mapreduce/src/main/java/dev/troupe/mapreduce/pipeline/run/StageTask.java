@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.run;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.pipeline.join.KeyGathering;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
@@ -15,6 +16,7 @@ import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.type.Codecs;
@@ -41,6 +43,8 @@ record StageTask(
     boolean rowIsValue,
     ListRun lists)
     implements Task {
+  /** With more, the arrays of a table could outgrow their index. */
+  private static final long MOST_MEMORY = 4L << 30;
 
   StageTask(Context<Object, Object> context, Path scratch) {
     this(
@@ -104,6 +108,29 @@ record StageTask(
   @Override
   public void emit(ShuffleKey key, byte[] value) {
     context.emit(emitsToFile ? Optional.of(key) : key, value);
+  }
+
+  @Override
+  public boolean sendsBlocks() {
+    return !emitsToFile && receivesBlocks();
+  }
+
+  @Override
+  public boolean receivesBlocks() {
+    return parameters().asMap().containsKey(PipelineStage.BLOCKS)
+        && InputParameters.maxRecord(parameters()) >= KeyGathering.LEAST_PIECE;
+  }
+
+  @Override
+  public int partitions() {
+    return (int) parameters().get(PipelineStage.BLOCKS, 1);
+  }
+
+  @Override
+  public long memory() {
+    long asked = 4 * Task.quarterOfHeap(parameters());
+    long heap = Math.min(MOST_MEMORY, Math.min(asked, Runtime.getRuntime().maxMemory()));
+    return StageClasses.hasBroadcasts(parameters().asMap()) ? heap / 2 : heap;
   }
 
   @Override

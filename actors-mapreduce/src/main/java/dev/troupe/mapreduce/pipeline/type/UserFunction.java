@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.type;
 
+import dev.troupe.mapreduce.task.filter.PlainComponents;
 import dev.troupe.mapreduce.task.type.TypeArguments;
 import java.io.IOException;
 import java.io.NotSerializableException;
@@ -125,6 +126,21 @@ public record UserFunction(Object code, RowType result, String component, Site s
     return code instanceof MethodReference reference
         ? Optional.of(reference.target())
         : Optional.ofNullable(lambdaOf(code)).map(Target::of);
+  }
+
+  /** Whether it is a lambda such as {@code value -> value}. */
+  public boolean isIdentity() {
+    SerializedLambda lambda = lambdaOf(code);
+    try {
+      return lambda != null
+          && lambda.getCapturedArgCount() == 0
+          && isLambda(lambda)
+          && PlainComponents.returnsArgument(
+              MethodReference.load(lambda.getImplClass(), code.getClass().getClassLoader()),
+              lambda.getImplMethodName());
+    } catch (ClassNotFoundException unknown) {
+      return false;
+    }
   }
 
   /** False for a lambda that has captured only values that cannot change. */

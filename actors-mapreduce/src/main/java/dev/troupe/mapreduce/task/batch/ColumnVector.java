@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.batch;
 
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import java.math.BigDecimal;
 import java.util.function.LongFunction;
 
 /**
@@ -28,6 +29,14 @@ public final class ColumnVector {
   public ColumnVector(Kind bare, LongFunction<Object> ofNumber) {
     this.bare = bare;
     this.ofNumber = ofNumber;
+  }
+
+  /** Makes decimals of their digits. A vector that has this can give the digits themselves. */
+  public record OfDigits(int scale) implements LongFunction<Object> {
+    @Override
+    public Object apply(long digits) {
+      return BigDecimal.valueOf(digits, scale);
+    }
   }
 
   public void setCodes(int[] ofRows) {
@@ -75,6 +84,15 @@ public final class ColumnVector {
   /** Whether its values are stored as numbers. */
   boolean hasNumbers() {
     return numbers != null;
+  }
+
+  long[] numbers() {
+    return numbers;
+  }
+
+  /** Negative unless its numbers are the digits of decimals. */
+  int scale() {
+    return ofNumber instanceof OfDigits decimals ? decimals.scale : -1;
   }
 
   int[] codes() {

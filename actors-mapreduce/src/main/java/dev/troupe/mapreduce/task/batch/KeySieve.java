@@ -3,11 +3,8 @@ package dev.troupe.mapreduce.task.batch;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/**
- * Drops the rows of a batch that their mapper would drop for their key, before they become records.
- * It leaves a batch alone unless all its values fit, so a bad row is reported with any key.
- */
-public final class KeySieve {
+/** Drops the rows of a batch that their mapper would drop for their key. */
+public final class KeySieve implements Sieve {
 
   private final int component;
   private final long mostRowBytes;
@@ -26,8 +23,8 @@ public final class KeySieve {
     this.wanted = wanted;
   }
 
-  /** Moves the rows that stay to the front, and returns their number. */
-  int retain(List<ComponentColumn> components, int[] rows, int count) {
+  @Override
+  public int retain(List<ComponentColumn> components, int[] rows, int count) {
     if (!allFit(components, rows, count)) {
       return count;
     }
@@ -56,7 +53,7 @@ public final class KeySieve {
     return bytes <= mostRowBytes;
   }
 
-  /** How many rows of all batches it has dropped. */
+  @Override
   public long dropped() {
     return dropped;
   }

@@ -23,19 +23,20 @@ public final class RecordBatch {
   private final Object[] records = new Object[RowBatch.MOST_ROWS];
 
   /** Null if there is none. */
-  private final KeySieve sieve;
+  private final Sieve sieve;
 
   private int size;
   private int taken;
   private boolean isMade;
   private long dropped;
+  private long sifted;
 
   public RecordBatch(
       RowBatch batch,
       Class<?> record,
       List<ComponentColumn> components,
       RowFilter filter,
-      KeySieve sieve) {
+      Sieve sieve) {
     this.sieve = sieve;
     this.batch = batch;
     this.components = components;
@@ -59,7 +60,9 @@ public final class RecordBatch {
       size = filter.retain(chosen, size);
     }
     if (sieve != null) {
+      sifted += size;
       size = sieve.retain(components, chosen, size);
+      sifted -= size;
     }
     dropped += all - size;
     taken = 0;
@@ -108,5 +111,10 @@ public final class RecordBatch {
   /** How many rows of all batches were left out. */
   public long dropped() {
     return dropped;
+  }
+
+  /** How many of those the sieve has taken. */
+  public long sifted() {
+    return sifted;
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.files;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.input.CsvCuts;
@@ -81,10 +82,17 @@ public final class SplitPlan {
     long small = files.stream().filter(this::isSmall).count();
     int least =
         byFolder && job.parameters().containsKey(LoggedInput.ONLY_FILES) ? LEAST_REWRITTEN : 1;
+    // Rounds through the coordinator would take longer than what an earlier stage has left.
+    boolean isSmallStage =
+        job.input() == InputKind.PAIRS
+            && job.parameters().containsKey(PipelineStage.BLOCKS)
+            && files.stream().mapToLong(Entry::length).sum() <= LEAST_SPLIT / 4;
     filesPerTask =
-        mayShare && small > FEW
-            ? (int) Math.min(MOST_SHARED_FILES, Math.max(least, (small + slots - 1) / slots))
-            : least;
+        mayShare && isSmallStage
+            ? MOST_SHARED_FILES
+            : mayShare && small > FEW
+                ? (int) Math.min(MOST_SHARED_FILES, Math.max(least, (small + slots - 1) / slots))
+                : least;
   }
 
   /**

@@ -76,6 +76,18 @@ public final class PlainComponents {
             .allMatch(PlainComponents::onlyStores);
   }
 
+  /** Whether the class has a static method of this name that only returns its first argument. */
+  public static boolean returnsArgument(Class<?> owner, String name) {
+    return parse(owner).methods.stream()
+        .anyMatch(
+            method ->
+                method.name.equals(name)
+                    && (method.access & Opcodes.ACC_STATIC) != 0
+                    && method.instructions.size() == 2
+                    && loads(method.instructions.get(0), 0)
+                    && method.instructions.get(1).getOpcode() == Opcodes.ARETURN);
+  }
+
   private static boolean onlyStores(AbstractInsnNode step) {
     return step instanceof VarInsnNode
         || step.getOpcode() == Opcodes.PUTFIELD

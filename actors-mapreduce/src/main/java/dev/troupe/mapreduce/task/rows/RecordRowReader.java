@@ -188,6 +188,7 @@ final class RecordRowReader extends RowReader {
   /** A misspelled Optional would otherwise be empty without a word. */
   @Override
   public void close() {
+    count += records == null ? 0 : records.sifted();
     if (count > 0) {
       unseen.forEach(name -> bad.count("rows without the column " + name, count));
     }

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
-import dev.troupe.mapreduce.task.batch.KeySieve;
+import dev.troupe.mapreduce.task.batch.Sieve;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.input.WrittenParts;
@@ -30,7 +30,7 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   Object value;
 
   /** Null if there is none. */
-  KeySieve sieve;
+  Sieve sieve;
 
   private final String path;
   private final Parameters parameters;
@@ -74,7 +74,7 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   }
 
   /** Comes before the first row. Only rows that come in batches pass through the sieve. */
-  public final void sift(KeySieve keys) {
+  public final void sift(Sieve keys) {
     sieve = keys;
   }
 

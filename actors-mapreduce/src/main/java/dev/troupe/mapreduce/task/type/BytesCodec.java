@@ -4,21 +4,28 @@ package dev.troupe.mapreduce.task.type;
  * Byte arrays, as they are. As parts they end with 0 0, and a 0 within them is 0 255: so the
  * shorter of two that begin alike comes first, whatever follows it.
  */
-final class BytesCodec implements Codec<byte[]> {
+public final class BytesCodec implements Codec<byte[]> {
 
   private static final int ESCAPED = 0xff;
 
   private final ByteSink whole = new ByteSink(Integer.MAX_VALUE - 8);
 
-  static void escape(byte[] bytes, int length, ByteSink out) {
+  /** Writes the first bytes of the array as a part. */
+  public static void escape(byte[] bytes, int length, ByteSink out) {
+    int zeros = 0;
     for (int i = 0; i < length; i++) {
-      out.put(bytes[i]);
+      zeros += bytes[i] == 0 ? 1 : 0;
+    }
+    int at = out.reserve(length + zeros + 2);
+    byte[] array = out.array();
+    for (int i = 0; i < length; i++) {
+      array[at++] = bytes[i];
       if (bytes[i] == 0) {
-        out.put(ESCAPED);
+        array[at++] = (byte) ESCAPED;
       }
     }
-    out.put(0);
-    out.put(0);
+    array[at] = 0;
+    array[at + 1] = 0;
   }
 
   static void unescape(ByteSource in, ByteSink out) {
