@@ -71,6 +71,18 @@ public final class ComponentColumn {
     return true;
   }
 
+  /** The component of one row. Throws a {@code BadValue} if it does not fit. */
+  Object component(int row) {
+    if (vector == null) {
+      return objects[0];
+    }
+    Object value = vector.value(row);
+    if (!needsNoConversion || value == null || value instanceof byte[]) {
+      return conversion.field(value, field);
+    }
+    return field.optional() ? Optional.of(value) : value;
+  }
+
   /** No value of the last {@link #fill} has a longer encoding. */
   long mostBytes(int count) {
     if (numbers != null || (needsNoConversion && vector != null && vector.hasNumbers())) {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.batch;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.generated.RecordCode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -101,6 +102,13 @@ public final class RecordBatch {
   public Object next() {
     batch.moveTo(chosen[taken]);
     return records[taken++];
+  }
+
+  /** Those of the current row's record. Throws a {@code BadValue} if one does not fit. */
+  public Object[] components() {
+    Object[] row = new Object[components.size()];
+    Arrays.setAll(row, i -> components.get(i).component(batch.index()));
+    return row;
   }
 
   /** Moves the file to the batch's last row. */

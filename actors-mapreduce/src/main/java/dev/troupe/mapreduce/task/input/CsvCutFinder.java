@@ -1,7 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
-import static dev.troupe.mapreduce.task.input.EightBytes.equal;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.troupe.mapreduce.task.scan.EightBytes.equal;
 
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -9,8 +8,8 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.input.CsvCuts.Cut;
+import dev.troupe.mapreduce.task.scan.EightBytes;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -114,10 +113,9 @@ public final class CsvCutFinder {
 
   /** Whether each byte that looks like a quote or a separator is one. */
   private static boolean hasPlainBytes(TextReaders readers, CsvRowReader reader) {
-    Charset charset = readers.encoding().charset();
     return reader.separator() < 0x80
         && !reader.options().backslash()
-        && (charset.equals(UTF_8) || charset.name().matches("US-ASCII|ISO-8859-.*|windows-125."));
+        && readers.encoding().keepsAscii();
   }
 
   private CsvCutFinder begin(byte[] top) {

@@ -69,6 +69,14 @@ final class CsvFields {
     return values;
   }
 
+  boolean trims() {
+    return trims;
+  }
+
+  boolean quotesFreely() {
+    return quotesFreely;
+  }
+
   /** Whether a row with a space behind each separator would change how later rows are read. */
   boolean mayBeginToTrim() {
     return findsSpaces && !trims;

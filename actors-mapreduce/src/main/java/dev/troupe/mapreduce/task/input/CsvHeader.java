@@ -76,6 +76,10 @@ final class CsvHeader {
     return true;
   }
 
+  boolean hasDecided() {
+    return check == null;
+  }
+
   /** Decides by the rows so far. */
   void decide() {
     Optional<String> doubt = check == null ? Optional.empty() : check.doubt();

@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.scan.CsvScanner;
+import dev.troupe.mapreduce.task.scan.Window;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -279,6 +281,30 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
   /** Makes a table's values of the rows, once there is one. */
   CsvFields fields(Parameters parameters) {
     return new CsvFields(options, CsvFields.trim(parameters), layout.separator(), layout.first());
+  }
+
+  /** Reads a table's plain rows in this reader's place; null if the file has none. */
+  CsvScanner scanner(CsvFields values, List<String> missing, boolean refusesDump) {
+    Window window = reader.window();
+    boolean hasPlainMarks = missing.stream().allMatch(text -> text.matches("[ !#-~]*"));
+    if (window == null || options.uneven() || separator() >= 0x80 || !hasPlainMarks) {
+      return null;
+    }
+    boolean doubts = options.doubtsQuotes(separator());
+    return new CsvScanner(
+        window,
+        new CsvScanner.Dialect(
+            separator(),
+            layout.width(),
+            layout.names(),
+            options.quote() != CsvOptions.Quote.NONE,
+            options.multiline() && !doubts,
+            options.backslash(),
+            values.quotesFreely(),
+            missing,
+            refusesDump),
+        () -> !firstRowWaits && !values.trims() && (header == null || header.hasDecided()),
+        () -> !doubts || parser.usesQuoting());
   }
 
   private boolean isTable() {

@@ -2,6 +2,8 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.scan.JsonScanner;
+import dev.troupe.mapreduce.task.scan.Window;
 import java.util.function.Function;
 
 /** One value of JSON in each line. Blank lines are no records. */
@@ -30,6 +32,12 @@ final class JsonLinesReader implements RecordReader<Long, JsonValue> {
       }
     }
     return false;
+  }
+
+  /** Reads a table's plain rows in this reader's place; null if the file has none. */
+  JsonScanner scanner() {
+    Window window = lines.window();
+    return window == null ? null : new JsonScanner(window);
   }
 
   private boolean parses(String line) {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.packing.BinaryCheck;
+import dev.troupe.mapreduce.task.scan.Window;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -143,6 +144,11 @@ final class LineReader implements Lines {
     return new BadInput.Place(scanner.offset(), scanner.number());
   }
 
+  /** Null if the file's bytes cannot be scanned. */
+  Window window() {
+    return encoding.keepsAscii() ? new Ahead() : null;
+  }
+
   /** Says how many lines of the file lie before the split. */
   void followLines(long before) {
     scanner.followLines(before);
@@ -216,5 +222,44 @@ final class LineReader implements Lines {
   @Override
   public void close() {
     scanner.close();
+  }
+
+  private final class Ahead implements Window {
+    private static final int MOST_BYTES = 64 << 10;
+
+    @Override
+    public int readAhead() {
+      return scanner.readAhead(Math.min(MOST_BYTES, maxRecord));
+    }
+
+    @Override
+    public byte[] buffer() {
+      return scanner.buffer();
+    }
+
+    @Override
+    public int next() {
+      return scanner.nextIndex();
+    }
+
+    @Override
+    public long nextOffset() {
+      return scanner.nextOffset();
+    }
+
+    @Override
+    public long nextNumber() {
+      return scanner.number() == 0 ? 0 : scanner.number() + 1;
+    }
+
+    @Override
+    public boolean isUtf8(int from, int to) {
+      return utf8 && Utf8Check.isValid(scanner.buffer(), from, to - from);
+    }
+
+    @Override
+    public void pass(int to, int lines) {
+      scanner.pass(to, lines);
+    }
   }
 }

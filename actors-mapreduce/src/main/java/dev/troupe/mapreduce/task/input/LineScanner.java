@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.scan.EightBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -179,6 +180,29 @@ final class LineScanner {
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
+  }
+
+  /** Where in the buffer the split's next so many bytes end. The current line is lost. */
+  int readAhead(int most) {
+    long wanted = withinLine ? 0 : Math.max(0, Math.min(most, range.end() - nextOffset));
+    while (filled - next < wanted && !atEnd) {
+      fill();
+    }
+    return (int) Math.min(filled, next + wanted);
+  }
+
+  int nextIndex() {
+    return next;
+  }
+
+  long nextOffset() {
+    return nextOffset;
+  }
+
+  /** Goes on at this place in the buffer, so many lines further. */
+  void pass(int at, int lines) {
+    moveTo(at);
+    count += lines;
   }
 
   /** If so, only the line's place is known. */

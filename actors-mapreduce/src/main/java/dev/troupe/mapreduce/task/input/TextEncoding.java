@@ -109,6 +109,11 @@ record TextEncoding(
         .formatted(charset, InputParameters.MALFORMED, InputParameters.ENCODING);
   }
 
+  /** Whether each byte of ASCII is that character, wherever it stands. */
+  boolean keepsAscii() {
+    return charset.name().matches("UTF-8|US-ASCII|ISO-8859-.*|windows-125.");
+  }
+
   int unit() {
     return lineFeed.length;
   }

@@ -3,6 +3,9 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.scan.CsvScanner;
+import dev.troupe.mapreduce.task.scan.RowScanner;
+import dev.troupe.mapreduce.task.scan.Scannable;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Rows;
 import dev.troupe.mapreduce.task.table.TableParameters;
@@ -16,6 +19,9 @@ abstract class TextRows implements Rows {
   private final RecordReader<Long, ?> reader;
   private List<Column> columns = List.of();
   Object[] values;
+
+  /** Null if there is none. */
+  RowScanner scanner;
 
   TextRows(RecordReader<Long, ?> reader) {
     this.reader = reader;
@@ -32,7 +38,7 @@ abstract class TextRows implements Rows {
 
   @Override
   public Long key() {
-    return reader.key();
+    return isScanned() ? Long.valueOf(scanner.offset()) : reader.key();
   }
 
   @Override
@@ -42,7 +48,13 @@ abstract class TextRows implements Rows {
 
   @Override
   public String where() {
-    return reader.where();
+    return isScanned()
+        ? new BadInput.Place(scanner.offset(), scanner.number()).with(scanner.row())
+        : reader.where();
+  }
+
+  private boolean isScanned() {
+    return scanner != null && scanner.hasCurrent();
   }
 
   @Override
@@ -56,7 +68,7 @@ abstract class TextRows implements Rows {
   }
 
   /** Without a header, the columns are the record's components in their order. */
-  static final class Csv extends TextRows {
+  static final class Csv extends TextRows implements Scannable {
     private final CsvRowReader csv;
     private final List<String> components;
     private final List<String> missing;
@@ -64,6 +76,10 @@ abstract class TextRows implements Rows {
     private final boolean onlyColumns;
     private final Parameters parameters;
     private CsvFields fields;
+
+    /** Null unless it gives all values of the plain rows. */
+    private CsvScanner ofValues;
+
     private boolean hadRow;
     private boolean headerAlone;
 
@@ -82,6 +98,16 @@ abstract class TextRows implements Rows {
 
     @Override
     public boolean next() {
+      return (ofValues != null && ofValues.next(values)) || nextOfAnyForm();
+    }
+
+    @Override
+    public RowScanner scanner() {
+      ofValues = null;
+      return scanner;
+    }
+
+    private boolean nextOfAnyForm() {
       boolean first = !hadRow;
       hadRow = true;
       if (!csv.next()) {
@@ -94,6 +120,8 @@ abstract class TextRows implements Rows {
       }
       if (first) {
         fields = csv.fields(parameters);
+        ofValues = csv.scanner(fields, missing, ofDump != null);
+        scanner = ofValues;
       }
       values = fields.values(csv.value());
       if (values.length != columns().size()) {
@@ -135,7 +163,7 @@ abstract class TextRows implements Rows {
   }
 
   /** Each row has its own columns. */
-  static final class Json extends TextRows {
+  static final class Json extends TextRows implements Scannable {
     private final RecordReader<Long, JsonValue> lines;
     private final BadInput bad;
     private Object[] names;
@@ -160,6 +188,12 @@ abstract class TextRows implements Rows {
         bad.found(where(), "a row is one object of JSON" + BadInput.HOW_TO_SKIP);
       }
       return false;
+    }
+
+    @Override
+    public RowScanner scanner() {
+      scanner = lines instanceof JsonLinesReader ofLines ? ofLines.scanner() : null;
+      return scanner;
     }
 
     @Override

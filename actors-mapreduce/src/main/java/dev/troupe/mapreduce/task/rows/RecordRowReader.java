@@ -2,11 +2,16 @@ package dev.troupe.mapreduce.task.rows;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Counters;
+import dev.troupe.mapreduce.task.batch.ColumnVector;
 import dev.troupe.mapreduce.task.batch.ComponentColumn;
 import dev.troupe.mapreduce.task.batch.RecordBatch;
 import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.scan.RowScanner;
+import dev.troupe.mapreduce.task.scan.Scannable;
+import dev.troupe.mapreduce.task.scan.TextBatch;
+import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Conversion;
@@ -21,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills a user's record from the columns that have its components' names. */
@@ -48,6 +55,10 @@ final class RecordRowReader extends RowReader {
   /** Null before the first row, and for a file that has no batches. */
   private RecordBatch records;
 
+  /** Null unless the batches are runs of plain rows of text, between which others may stand. */
+  private TextBatch text;
+
+  private boolean hasAskedForText;
   private Conversion conversion;
   private long count;
 
@@ -87,26 +98,52 @@ final class RecordRowReader extends RowReader {
     }
     RowBatch batch = rows.batch();
     if (batch != null && scales.isEmpty()) {
-      records = new RecordBatch(batch, type, components(batch, columns), filter, sieve);
+      List<Column> stored =
+          IntStream.of(sources).mapToObj(i -> i < 0 ? null : columns.get(i)).toList();
+      records = batched(batch, stored, i -> batch.vector(sources[i]));
       records.begin(batch.index() + 1);
+    } else if (!hasAskedForText && rows instanceof Scannable file) {
+      beginText(file);
+    }
+    if (text != null) {
+      text.learn(names, sources);
     }
   }
 
-  private List<ComponentColumn> components(RowBatch batch, List<Column> columns) {
+  private void beginText(Scannable file) {
+    boolean[] inFolders = new boolean[sources.length];
+    for (int i = 0; i < sources.length; i++) {
+      inFolders[i] =
+          ColumnNames.haveOneInCommon(List.copyOf(folders.keySet()), List.of(fields.get(i).name()));
+      if (inFolders[i] && sources[i] >= 0 && !rows.syntax().isCsv()) {
+        return; // only a row that lacks it shows the folder's value
+      }
+    }
+    hasAskedForText = true;
+    RowScanner scanner = file.scanner();
+    if (scanner != null) {
+      text = new TextBatch(scanner, fields, sources, inFolders, conversion);
+      records =
+          batched(
+              text,
+              IntStream.range(0, sources.length).mapToObj(text::stored).toList(),
+              text::vector);
+    }
+  }
+
+  /** A component whose stored column is null has a constant. */
+  private RecordBatch batched(
+      RowBatch batch, List<Column> stored, IntFunction<ColumnVector> vectors) {
     List<ComponentColumn> all = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
       int i = all.size();
       all.add(
-          sources[i] < 0
+          stored.get(i) == null
               ? new ComponentColumn(component.getType(), fields.get(i), constants[i])
               : new ComponentColumn(
-                  component.getType(),
-                  fields.get(i),
-                  batch.vector(sources[i]),
-                  columns.get(sources[i]),
-                  conversion));
+                  component.getType(), fields.get(i), vectors.apply(i), stored.get(i), conversion));
     }
-    return all;
+    return new RecordBatch(batch, type, all, filter, sieve);
   }
 
   @Override
@@ -120,30 +157,45 @@ final class RecordRowReader extends RowReader {
   }
 
   private boolean findNext() {
-    while (records == null) {
-      if (!rows.next()) {
+    while (true) {
+      if (records != null && (records.hasNext() || nextBatch())) {
+        if (takeOfBatch()) {
+          return true;
+        }
+      } else if ((records != null && text == null) || !rows.next()) {
         return false;
       } else if (takeRow()) {
         return true;
       }
     }
-    while (records.hasNext() || nextBatch()) {
-      value = records.next();
-      if (records.isMade()) {
-        count++;
-        return true;
-      } else if (takeRow()) {
-        return true;
-      }
+  }
+
+  private boolean takeOfBatch() {
+    value = records.next();
+    if (records.isMade()) {
+      count++;
+      return true;
+    } else if (text == null) {
+      return takeRow();
     }
-    return false;
+    try {
+      Object[] components = records.components();
+      count++;
+      value = Conversion.make(access, components);
+      return true;
+    } catch (BadValue e) {
+      bad.found(rows.where(), e.getMessage());
+      return false;
+    }
   }
 
   /** Goes on to a batch in which a row is chosen. */
   private boolean nextBatch() {
     while (!records.hasNext()) {
-      records.end();
-      if (!rows.next()) {
+      if (text == null) {
+        records.end();
+      }
+      if (!(text == null ? rows.next() : text.next())) {
         return false;
       }
       records.begin(0);

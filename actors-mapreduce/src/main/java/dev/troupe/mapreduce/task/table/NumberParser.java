@@ -26,11 +26,12 @@ public final class NumberParser {
   private final boolean doubtsPoint;
 
   private final boolean csv;
+  private final boolean comma;
 
   NumberParser(Parameters parameters, Rows.Syntax syntax) {
     doubtsPoint = syntax == Rows.Syntax.CSV_WITHOUT_COMMAS;
     csv = syntax.isCsv();
-    boolean comma = parameters.choice(MARK, "point", "comma").equals("comma");
+    comma = parameters.choice(MARK, "point", "comma").equals("comma");
     boolean named = parameters.asMap().containsKey(MARK);
     separator = named ? Pattern.compile("[" + (comma ? '.' : ',') + "\\h'’]") : null;
     grouped =
@@ -39,6 +40,10 @@ public final class NumberParser {
                 "[-+]?(\\d*|[1-9]\\d{0,2}(%1$s\\d{2,3})*%1$s\\d{3})([%2$s]\\d*)?([eE].*)?"
                     .formatted(separator, comma ? ',' : '.'))
             : null;
+  }
+
+  PlainForms plainForms(boolean hasTimes) {
+    return new PlainForms(comma ? ',' : '.', doubtsPoint && grouped == null, hasTimes);
   }
 
   /** The number as Java writes it; null if the text is none, or is ambiguous. */

@@ -25,17 +25,25 @@ public final class Scalars {
   final NumberParser numbers;
   final TimeParser times;
   final Rows.Syntax syntax;
+  private final PlainForms plain;
 
   public Scalars(Parameters parameters, Rows.Syntax syntax) {
     this.syntax = syntax;
     numbers = new NumberParser(parameters, syntax);
     times = new TimeParser(parameters);
+    plain = numbers.plainForms(!times.hasOwnFormats());
   }
 
   Scalars(Scalars other, Rows.Syntax syntax) {
     this.syntax = syntax;
     numbers = other.numbers;
     times = other.times;
+    plain = other.plain;
+  }
+
+  /** Those of the file's texts. */
+  public PlainForms plainForms() {
+    return plain;
   }
 
   /** Throws a {@link BadValue} if the value does not fit. */
@@ -43,6 +51,11 @@ public final class Scalars {
     if (value.getClass() == kind.plain) {
       return value;
     }
+    Object quick = value instanceof String text ? plain.value(kind, text) : null;
+    return quick != null ? quick : convertAnyForm(value, kind);
+  }
+
+  Object convertAnyForm(Object value, Kind kind) {
     Object converted;
     try {
       converted =

@@ -94,6 +94,10 @@ final class TimeParser {
     return format.toFormatter(Locale.US).withResolverStyle(ResolverStyle.STRICT);
   }
 
+  boolean hasOwnFormats() {
+    return formats.size() > USUAL.size();
+  }
+
   /** The plain value of whichever type the text has; null if it is no date or time. */
   Object tryParse(String text) {
     return tryParse(text, formats);

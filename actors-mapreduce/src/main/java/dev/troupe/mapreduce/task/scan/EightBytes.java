@@ -1,31 +1,31 @@
-package dev.troupe.mapreduce.task.input;
+package dev.troupe.mapreduce.task.scan;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /** Searches eight bytes at once. A <em>mark</em> is the high bit of a byte in such a word. */
-final class EightBytes {
+public final class EightBytes {
 
-  static final long MARKS = 0x8080808080808080L;
+  public static final long MARKS = 0x8080808080808080L;
 
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private EightBytes() {}
 
-  static long at(byte[] bytes, int index) {
+  public static long at(byte[] bytes, int index) {
     return (long) WORDS.get(bytes, index);
   }
 
   /** Marks the bytes that are this character of ASCII. */
-  static long equal(long word, int character) {
+  public static long equal(long word, int character) {
     long difference = word ^ (character * 0x0101010101010101L);
     return ~(((difference & ~MARKS) + ~MARKS) | difference) & MARKS;
   }
 
   /** The index of the first marked byte. */
-  static int first(long marks) {
+  public static int first(long marks) {
     return Long.numberOfTrailingZeros(marks) >>> 3;
   }
 }
