@@ -16,18 +16,19 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Writes JSON Lines, or CSV with a header (RFC 4180, with LF as the line end). */
 final class TextRowWriter implements RowWriter {
-  /** Also the other usual separators, from which readers guess the file's own. */
-  private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;|\t\r\n]|^[\\s#]|\\s$|^$");
-
   private final boolean csv;
   private final String separator;
   private final boolean decimalComma;
+
+  /** Whether no number or time has the separator, or needs another decimal mark. */
+  private final boolean hasUsualForm;
+
   private final List<UnaryOperator<Object>> scales;
   private final List<String> labels;
   private final Writer out;
@@ -39,6 +40,7 @@ final class TextRowWriter implements RowWriter {
     CsvForm form = CsvForm.of(parameters);
     separator = form.separator();
     decimalComma = form.decimalComma();
+    hasUsualForm = !decimalComma && ",;|\t".contains(separator);
     scales = columns.stream().map(Decimals::shown).toList();
     csv = kind == OutputKind.CSV;
     labels = names.stream().map(name -> PlainText.json(name) + ":").toList();
@@ -54,9 +56,9 @@ final class TextRowWriter implements RowWriter {
     for (int i = 0; i < row.length; i++) {
       Object value = scales.get(i).apply(row[i]);
       if (csv) {
-        line.append(i == 0 ? "" : separator).append(field(value));
+        addField(value, line.append(i == 0 ? "" : separator));
       } else {
-        line.append(i == 0 ? '{' : ',').append(labels.get(i)).append(PlainText.json(value));
+        PlainText.json(value, line.append(i == 0 ? '{' : ',').append(labels.get(i)));
       }
     }
     try {
@@ -66,16 +68,42 @@ final class TextRowWriter implements RowWriter {
     }
   }
 
-  private String field(Object value) {
+  private void addField(Object value, StringBuilder to) {
     if (value == null) {
-      return "";
+      return;
     }
     boolean number = value instanceof Number;
+    if (hasUsualForm && (number || value instanceof Temporal)) {
+      PlainText.add(value, to);
+      return;
+    }
     String text =
         number && decimalComma ? PlainText.of(value).replace('.', ',') : PlainText.of(value);
-    return text.contains(separator) || (!number && NEEDS_QUOTES.matcher(text).find())
-        ? '"' + text.replace("\"", "\"\"") + '"'
-        : text;
+    if (text.indexOf(separator.charAt(0)) >= 0 || (!number && needsQuotes(text))) {
+      to.append('"').append(text.replace("\"", "\"\"")).append('"');
+    } else {
+      to.append(text);
+    }
+  }
+
+  /** Also for the other usual separators, from which readers guess the file's own. */
+  private static boolean needsQuotes(String text) {
+    int end = text.length();
+    for (int i = 0; i < end; i++) {
+      char c = text.charAt(i);
+      if (c == '"' || c == ',' || c == ';' || c == '|' || c == '\t' || c == '\r' || c == '\n') {
+        return true;
+      }
+    }
+    end -= end > 0 && "\u0085\u2028\u2029".indexOf(text.charAt(end - 1)) >= 0 ? 1 : 0;
+    return end == 0
+        || text.charAt(0) == '#'
+        || isSpace(text.charAt(0))
+        || isSpace(text.charAt(end - 1));
+  }
+
+  private static boolean isSpace(char c) {
+    return c == ' ' || c == '\f' || c == 0x0b;
   }
 
   @Override

@@ -323,10 +323,14 @@ public final class Convert implements Chain {
   static final class FindColumns implements Job, Mapper<Long, AnyRow, Nothing, String> {
     private Column found = TypeInference.NO_COLUMNS;
     private Source source = Source.HEADER;
-    private final Map<String, Spellings> spellings = new TreeMap<>();
+    private final Map<String, ColumnWatch> watched = new TreeMap<>();
     private final Set<String> notedFolders = new TreeSet<>();
     private final Set<String> folderTexts = new TreeSet<>();
     private TypeMismatches mismatches;
+    private List<Column> columns;
+
+    /** For each of the columns; null where the values do not tell the type. */
+    private ColumnWatch[] watches;
 
     @Override
     public void define(JobBuilder job) {
@@ -343,21 +347,20 @@ public final class Convert implements Chain {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // See Rows.columns.
     public void map(Long position, AnyRow row, Context<Nothing, String> context) {
-      Column type = row.type();
-      found = TypeInference.merge(found, type);
-
-      if (mismatches != null) {
-        mismatches.add(row, type);
+      boolean isNew = row.columns() != columns;
+      if (isNew) {
+        bind(row);
       }
-      for (int i = 0; i < row.values().length; i++) {
-        Column column = row.columns().get(i);
-        if (row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
-          (column.isUntyped() ? folderTexts : notedFolders).add(column.name());
-        } else if (column.kind() == Column.Kind.UNKNOWN) {
-          spellings
-              .computeIfAbsent(column.name(), name -> new Spellings())
-              .add(row.values()[i], type.child(i).kind(), row.sources().get(i));
+      for (int i = 0; i < watches.length; i++) {
+        isNew |= watches[i] != null && watches[i].add(row.values()[i], row.sources().get(i));
+      }
+      if (isNew || mismatches != null) {
+        Column type = row.type();
+        found = TypeInference.merge(found, type);
+        if (mismatches != null) {
+          mismatches.add(row, type);
         }
       }
       if (position != Rows.HEADER_ALONE && !row.sources().isEmpty()) {
@@ -370,8 +373,23 @@ public final class Convert implements Chain {
       }
     }
 
+    private void bind(AnyRow row) {
+      columns = row.columns();
+      watches = new ColumnWatch[columns.size()];
+      for (int i = 0; i < watches.length; i++) {
+        Column column = columns.get(i);
+        if (row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
+          (column.isUntyped() ? folderTexts : notedFolders).add(column.name());
+        } else if (column.kind() == Column.Kind.UNKNOWN) {
+          watches[i] = watched.computeIfAbsent(column.name(), ColumnWatch::new);
+        }
+      }
+    }
+
     @Override
     public void end(Context<Nothing, String> context) {
+      Map<String, Spellings> spellings = new TreeMap<>();
+      watched.forEach((name, watch) -> spellings.put(name, watch.spellings()));
       context.emit(
           Nothing.NOTHING,
           new FileColumns(
@@ -447,6 +465,8 @@ public final class Convert implements Chain {
   public static final class Copy implements Job, Mapper<Long, AnyRow, Object[], Nothing> {
     private final Map<String, Integer> places = new HashMap<>();
     private List<Column> columns;
+    private List<Column> bound;
+    private Integer[] placesInRow;
     private List<Conversion.Aim> aims;
     private List<String> untypedFolders;
     private List<Boolean> keepsJson;
@@ -502,9 +522,10 @@ public final class Convert implements Chain {
         context.count(Counters.EMPTY_ROWS, 1); // it has no key, and spreadsheets leave such rows
         return null;
       }
+      bind(row.columns());
       Object[] values = new Object[columns.size()];
       for (int i = 0; i < row.values().length; i++) {
-        Integer place = places.computeIfAbsent(row.columns().get(i).name(), this::placeOfNamesake);
+        Integer place = placesInRow[i];
         if (place == null && rewrites && row.sources().get(i).syntax == Rows.Syntax.FOLDER) {
           continue; // a folder above the table
         } else if (place == null) {
@@ -538,6 +559,17 @@ public final class Convert implements Chain {
       }
       inItsFolder.accept(values);
       return values;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // See Rows.columns.
+    private void bind(List<Column> inRow) {
+      if (inRow != bound) {
+        placesInRow =
+            inRow.stream()
+                .map(column -> places.computeIfAbsent(column.name(), this::placeOfNamesake))
+                .toArray(Integer[]::new);
+        bound = inRow;
+      }
     }
 
     private Integer placeOfNamesake(String name) {

@@ -46,15 +46,30 @@ final class Spellings {
           "[-\u2212]?(\\d+[.,]\\d+|[1-9]\\d{0,2}((,\\d{2,3})*,\\d{3}(\\.\\d+)?"
               + "|(\\.\\d{3})+(,\\d+)?|([\\h'’]\\d{3})+[.,]\\d+))");
 
-  private static final int DIGITS_OF_DOUBLE = 15;
+  static final int DIGITS_OF_DOUBLE = 15;
   private static final int MAX_SHOWN = 40;
 
   /** By group and shape, the first text. */
   private final Map<String, Map<String, String>> groups = new TreeMap<>();
 
+  private boolean isText;
+
+  /** Whether the column is a string, whatever else it has. */
+  boolean isText() {
+    return isText;
+  }
+
+  /** Takes a text whose form it has seen, so that only its digits may tell more. */
+  void addLongNumber(String text, Scalars source) {
+    if (!groups.containsKey(TOO_LONG)
+        && source.convert(text, Kind.DECIMAL) instanceof BigDecimal number) {
+      addDigits(number, text);
+    }
+  }
+
   /** Takes a value of CSV or JSON, and the kind that it has by itself. */
   void add(Object value, Kind kind, Scalars source) {
-    if (groups.containsKey(TEXT)) {
+    if (isText) {
       return;
     } else if (!source.syntax.isCsv()) {
       if (value instanceof BigDecimal number) {
@@ -143,6 +158,7 @@ final class Spellings {
   }
 
   private void add(String group, String shape, String text) {
+    isText |= group.equals(TEXT);
     Map<String, String> shapes = groups.computeIfAbsent(group, first -> new TreeMap<>());
     if (shapes.size() < 2 && !shapes.containsKey(shape)) {
       shapes.put(shape, BadValue.shortened(text, MAX_SHOWN));
@@ -167,7 +183,7 @@ final class Spellings {
   }
 
   Object toPlain() {
-    return groups.containsKey(TEXT) ? Map.of(TEXT, Map.of("", "")) : groups;
+    return isText ? Map.of(TEXT, Map.of("", "")) : groups;
   }
 
   /** Whether it has an empty text or spaces, which only a string keeps. */
@@ -184,7 +200,7 @@ final class Spellings {
   Optional<String> doubt(Column found, boolean isFolder) {
     String has = "the column " + found.name() + " has ";
     String keep = "--type '%s=string' keeps the texts".formatted(found.name());
-    if (groups.containsKey(TEXT) || found.isUntyped()) {
+    if (isText || found.isUntyped()) {
       return Optional.empty();
     } else if (found.kind() == Kind.STRING) {
       return whyString().map(why -> has + why + ", and " + keep);

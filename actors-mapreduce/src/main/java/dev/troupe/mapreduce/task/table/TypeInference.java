@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds a type that holds all values of a column. In any doubt that is a string. */
@@ -18,9 +17,6 @@ public final class TypeInference {
 
   private static final int DIGITS_OF_LONG = 19;
   private static final int MOST_FIELDS = 10_000;
-
-  /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
-  private static final Pattern CODE = Pattern.compile("(\\+|-?0\\d|\\d+[eE]\\d).*");
 
   /** Values that only a double has, as Python, polars and Java print them. */
   private static final Set<String> OF_DOUBLES =
@@ -70,7 +66,7 @@ public final class TypeInference {
       return Column.of(name, Kind.DOUBLE);
     }
     String number = source.numbers.normalized(text, false);
-    return number == null || CODE.matcher(number).matches()
+    return number == null || beginsAsCode(number)
         ? Column.of(name, Kind.STRING)
         : ofNumber(name, new BigDecimal(number));
   }
@@ -78,7 +74,23 @@ public final class TypeInference {
   /** Whether a number would lose something of this text, such as a leading zero. */
   static boolean isCode(String text, Scalars source) {
     String number = Scalars.trimmed(text);
-    return CODE.matcher(number).matches() && source.numbers.normalized(number, false) != null;
+    return beginsAsCode(number) && source.numbers.normalized(number, false) != null;
+  }
+
+  /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
+  private static boolean beginsAsCode(String text) {
+    int sign = text.startsWith("-") ? 1 : 0;
+    int digits = 0;
+    while (isDigitAt(text, digits)) {
+      digits++;
+    }
+    return text.startsWith("+")
+        || (text.startsWith("0", sign) && isDigitAt(text, sign + 1))
+        || (digits > 0 && isDigitAt(text, digits + 1) && (text.charAt(digits) | ' ') == 'e');
+  }
+
+  private static boolean isDigitAt(String text, int at) {
+    return at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9';
   }
 
   /** All fractions get one type if they can, because readers round a table to its first file's. */

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +52,46 @@ class PlainFormsTest {
       }
     }
     assertThat(read).hasSize(10).allSatisfy((kind, times) -> assertThat(times).isGreaterThan(50));
+  }
+
+  @Test
+  void columnWatchFindsTheTypeAndSpellingsOfAllValues() {
+    Random random = new Random(2);
+    for (int i = 0; i < DRAWS / 50; i++) {
+      Scalars source = SOURCES.get(random.nextInt(SOURCES.size()));
+      int first = random.nextInt(PATTERNS.size());
+      ColumnWatch watch = new ColumnWatch("c");
+      Spellings ofAll = new Spellings();
+      Column watched = Column.of("c", Kind.UNKNOWN);
+      Column all = watched;
+      for (int row = 0; row < 100; row++) {
+        String text = draw(random, PATTERNS.get((first + random.nextInt(2)) % PATTERNS.size()));
+        Column type = TypeInference.of("c", text, source);
+        boolean isRefused = text.strip().equals("-0.0") && source.plainForms().point() == ',';
+        if (!isRefused && (type.kind() != Kind.STRING || random.nextInt(50) == 0)) {
+          ofAll.add(text, type.kind(), source);
+          all = TypeInference.merge(all, type);
+          watched = watch.add(text, source) ? TypeInference.merge(watched, type) : watched;
+        }
+      }
+      assertThat(watched).isEqualTo(all);
+      assertThat(watch.spellings().toPlain()).isEqualTo(ofAll.toPlain());
+    }
+  }
+
+  @Test
+  void timesAreWrittenAsTheFormatterOfTheJdkWritesThem() {
+    for (String time :
+        List.of("00:00", "10:20:30", "10:00:00.5", "01:02:03.000000010", "23:59:59.0012")) {
+      for (String date : List.of("0987-06-05", "2026-12-31", "-0001-01-01", "+10000-01-01")) {
+        LocalDateTime value = LocalDateTime.parse(date + "T" + time);
+        Instant instant = value.toInstant(ZoneOffset.UTC);
+        assertThat(PlainText.json(List.of(value.toLocalDate(), instant)))
+            .isEqualTo("[\"%s\",\"%s\"]", date, instant);
+        assertThat(PlainText.of(value))
+            .isEqualTo(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(value));
+      }
+    }
   }
 
   private static String draw(Random random, String pattern) {
