@@ -85,6 +85,11 @@ public final class BadInput {
         Fault.of(Fault.Kind.BAD_INPUT, "%s, %s: %s".formatted(path, place, what)));
   }
 
+  /** Whether the job leaves out bad records. */
+  public boolean skips() {
+    return skip;
+  }
+
   void markBinary() {
     binary = true;
   }

@@ -122,6 +122,8 @@ final class RecordRowReader extends RowReader {
     hasAskedForText = true;
     RowScanner scanner = file.scanner();
     if (scanner != null) {
+      // A worker of 0.6 sifts no text, and all attempts must number the skipped records alike.
+      sieve = bad.skips() ? null : sieve;
       text = new TextBatch(scanner, fields, sources, inFolders, conversion);
       records =
           batched(
