@@ -96,7 +96,8 @@ class PlainFormsTest {
 
   private static String draw(Random random, String pattern) {
     StringBuilder text = new StringBuilder();
-    for (char letter : pattern.toCharArray()) {
+    for (int at = 0; at < pattern.length(); at++) {
+      char letter = pattern.charAt(at);
       int digits = letter == '#' ? 1 + random.nextInt(random.nextBoolean() ? 3 : 20) : 1;
       for (int i = 0; i < digits; i++) {
         int digit = random.nextInt(4) == 0 ? 0 : random.nextInt(10);
