@@ -50,7 +50,7 @@ enum Type {
     String words = WORDS.stream().collect(Collectors.joining("','", "['", "']"));
     String second = "(" + FIRST_SECOND + " + 31 * #)";
     String text =
-        "concat_ws(' ', @[1 + # % 16], @[1 + # // 16 % 16], @[1 + # // 256 % 16], #)"
+        "@[1 + # % 16] || ' ' || @[1 + # // 16 % 16] || ' ' || @[1 + # // 256 % 16] || ' ' || #"
             + " || CASE # % 20 WHEN 3 THEN ', or so' WHEN 7 THEN ' \"as is\"'"
             + (layout.lineBreaks() ? " WHEN 11 THEN chr(10) || '1,2'" : "")
             + " ELSE '' END";
