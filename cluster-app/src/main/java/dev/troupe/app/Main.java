@@ -7,6 +7,7 @@ import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.source.JobSource;
 import dev.troupe.app.ops.CommandLane;
 import dev.troupe.mapreduce.task.NativeText;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,8 @@ public final class Main {
   /** The commands of gfs and mr that always open the data lane. */
   private static final List<String> ON_LANE =
       List.of("logs", "append", "head", "fsck", "balance", "snapshot", "set-replication");
+
+  private static final List<String> WITHOUT_CLUSTER = List.of("--local", "--explain");
 
   private static final List<String> FS_READS = List.of("ls", "stat", "cat");
 
@@ -66,7 +69,9 @@ public final class Main {
     } else if (ON_LANE.contains(command)) {
       CommandLane.readDefaults();
     } else if (group.equals("mr")) {
-      JobClient.prepare(command.equals("run"));
+      if (Collections.disjoint(List.of(args), WITHOUT_CLUSTER)) {
+        JobClient.prepare(command.equals("run"));
+      }
     } else {
       GfsConnection.prepare();
     }

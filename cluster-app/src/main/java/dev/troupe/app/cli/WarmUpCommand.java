@@ -105,8 +105,8 @@ final class WarmUpCommand implements Callable<Integer> {
       WarmUp.run(); // child JVMs use the archive of their node
       WarmUp.tables();
       JobStartWarmUp.run(system.join(), KnownCluster.of(file), () -> useJobCommands(file));
-      JobStartWarmUp.source(data)
-          .ifPresent(source -> execute("mr", "run", "--explain", source.toString(), "/a", "/b"));
+      Path rows = Files.writeString(data.resolve("rows.csv"), "text,number\na,1.5\n");
+      JobStartWarmUp.source(data).ifPresent(source -> useQuery(source, rows));
       return ExitCode.OK;
     } finally {
       // The node still runs, and could make a file in a folder that is just being emptied.
@@ -120,6 +120,15 @@ final class WarmUpCommand implements Callable<Integer> {
     int code = TroupeCommand.commandLineFor(line).setOut(both).setErr(both).execute(line);
     if (code != ExitCode.OK) {
       throw new CommandFailure(code, String.join(" ", line) + ": " + said);
+    }
+  }
+
+  private static void useQuery(Path source, Path rows) {
+    execute("mr", "run", "--explain", source.toString(), "/a", "/b");
+    try {
+      execute("mr", "run", "--local", source.toString(), rows.toString());
+    } catch (CommandFailure noRoom) {
+      // A job is refused on a disk that is nearly full. The archive then lacks a few classes.
     }
   }
 

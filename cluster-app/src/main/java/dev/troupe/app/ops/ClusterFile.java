@@ -167,7 +167,7 @@ public record ClusterFile(
       return Optional.empty();
     }
     try {
-      JsonNode json = Json.MAPPER.readTree(Files.readString(file));
+      JsonNode json = JsonTrees.read(Files.readString(file));
       if (!json.path("nodes").isInt() || !json.path("basePort").isInt()) {
         throw new IOException("'nodes' or 'basePort' is not a number");
       }

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.child.ClassPath;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -113,8 +115,9 @@ public final class NodeSocket implements AutoCloseable {
   }
 
   private static void add(Path jar, CRC32 sum) {
-    try {
-      sum.update(Files.readAllBytes(jar));
+    try (InputStream in = new CheckedInputStream(Files.newInputStream(jar), sum)) {
+      byte[] piece = new byte[1 << 16]; // a whole jar would take megabytes of new pages, twice
+      while (in.read(piece) >= 0) {}
     } catch (IOException beingReplaced) {
       sum.update(Long.toString(System.nanoTime()).getBytes(StandardCharsets.UTF_8));
     }

@@ -1,7 +1,7 @@
 package dev.troupe.app.socket;
 
 import dev.troupe.app.OwnThread;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.JsonTrees;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class SocketClient implements AutoCloseable {
     OwnThread.execute(
         new FutureTask<>(
             () -> {
-              Json.MAPPER.readTree("{\"nodes\": 1}");
+              JsonTrees.read("{\"nodes\": 1}");
               var unused = NodeSocket.build();
               return more.call();
             }));
