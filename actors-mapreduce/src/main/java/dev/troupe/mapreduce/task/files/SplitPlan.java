@@ -179,16 +179,22 @@ public final class SplitPlan {
    */
   public CompletionStage<List<CsvCuts>> cuts(
       Set<String> whole, Function<Split, CompletionStage<byte[]>> read) {
-    double perSlot = files.stream().mapToDouble(Entry::length).sum() / slots;
+    // Each task of a job that only maps writes a file, and those must not follow the cluster's
+    // size.
+    boolean byChunks =
+        job.isMapOnly() && job.splitBytes() == 0 && !job.parameters().containsKey(FIXED);
+    int among = byChunks ? FIXED_SLOTS : slots;
+    long size = byChunks ? fillingSlots(files, 1) : splitBytes;
+    double perSlot = files.stream().mapToDouble(Entry::length).sum() / among;
     double least =
         job.splitBytes() > 0
             ? 0
-            : slots == 1 || byFolder ? Double.MAX_VALUE : Math.max(2.0 * LEAST_SPLIT, perSlot / 2);
-    return new CsvDivision(job, splitBytes, read)
+            : among == 1 || byFolder ? Double.MAX_VALUE : Math.max(2.0 * LEAST_SPLIT, perSlot / 2);
+    return new CsvDivision(job, size, read)
         .of(
             files.stream()
                 .filter(file -> file.kind() == FileTree.Kind.PLAIN)
-                .filter(file -> file.length() > least && file.length() > splitBytes)
+                .filter(file -> file.length() > least && file.length() > size)
                 .filter(file -> whole.contains(file.path()) || InputKinds.of(job) == InputKind.CSV)
                 .map(file -> FileList.whole(file.path(), file.length()).withFileId(file.fileId()))
                 .toList());

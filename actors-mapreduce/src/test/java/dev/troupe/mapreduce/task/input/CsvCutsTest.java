@@ -82,12 +82,14 @@ class CsvCutsTest {
     assertThat(plan(file, 16, "csv.scan-bytes=2000000"))
         .last()
         .matches(split -> split.start() > 0 && split.length() > file.length / 2);
-    assertThat(plan(file, 1, "csv.scan-bytes=1000000000")).hasSize(1);
+    assertThat(plan(file, 1, "csv.scan-bytes=1000000000"))
+        .as("on any cluster")
+        .isEqualTo(plan(file, 64, "csv.scan-bytes=1000000000"));
     assertThat(plan(file, 4)).as("for a mapper of the user's").hasSize(1);
   }
 
   private static List<Split> plan(byte[] file, int slots, String... parameters) {
-    FileTree.Entry entry = new FileTree.Entry("/f", FileTree.Kind.PLAIN, file.length, 64 << 20);
+    FileTree.Entry entry = new FileTree.Entry("/f", FileTree.Kind.PLAIN, file.length, 16 << 20);
     SplitPlan plan =
         new SplitPlan(ReadFile.job(InputKind.TABLE, parameters), List.of(entry), slots, true);
     List<CsvCuts> cuts =
