@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a work writes, and how two such results are compared. */
@@ -32,9 +33,9 @@ public final class Outcome {
   }
 
   /**
-   * DuckDB's query for the digest of a result: the number of rows, the sum of their hashes, and for
-   * each rounded column a sum that is weighted by those hashes. An ordered row's hash has its
-   * place.
+   * DuckDB's query for the digest of a result: the number of rows, the sum of their hashes, and a
+   * sum for each column. That of a rounded column is of its values, weighted by the rows' hashes.
+   * An ordered row's hash has its place.
    */
   public String digest(Path folder) throws IOException {
     String files =
@@ -48,25 +49,37 @@ public final class Outcome {
     for (Column column : columns) {
       String value = "\"" + column.name() + "\"::" + column.type().sql;
       hashed.add(column.rounded() ? value + " IS NULL" : value);
-      if (column.rounded()) {
-        sums.add("fsum(" + value + " * (1 + h % 1000))");
-      }
+      sums.add(
+          column.rounded() ? "fsum(" + value + " * (1 + h % 1000))" : "sum(hash(" + value + "))");
     }
     return "SELECT %s FROM (SELECT hash(hash(%s)) h, * FROM %s)"
         .formatted(
             String.join(", ", sums), String.join(", ", hashed), format.duckReader(files, columns));
   }
 
-  /** Whether two digests, each a line of CSV, are of the same result. */
-  public static boolean same(String digest, String other) {
+  /** In what two digests differ, each of which is a line of CSV. */
+  public Optional<String> difference(String digest, String other) {
     String[] these = digest.split(",", -1);
     String[] those = other.split(",", -1);
-    for (int i = 0; i < these.length; i++) {
-      if (!these[i].equals(those[i]) && (i < 2 || !isClose(these[i], those[i]))) {
-        return false;
+    if (!these[0].equals(those[0])) {
+      return Optional.of(these[0] + " rows, not " + those[0]);
+    }
+    boolean sameHashes = these[1].equals(those[1]);
+    List<String> differing = new ArrayList<>();
+    for (int i = 2; i < these.length; i++) {
+      Column column = columns.get(i - 2);
+      // Other hashes give other weights.
+      boolean excused = column.rounded() && (!sameHashes || isClose(these[i], those[i]));
+      if (!these[i].equals(those[i]) && !excused) {
+        differing.add(column.name());
       }
     }
-    return true;
+    if (differing.isEmpty()) {
+      return sameHashes
+          ? Optional.empty()
+          : Optional.of("its values in other rows or another order");
+    }
+    return Optional.of("other values in " + String.join(", ", differing));
   }
 
   private static boolean isClose(String one, String other) {

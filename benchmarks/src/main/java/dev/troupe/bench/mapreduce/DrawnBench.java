@@ -3,7 +3,6 @@ package dev.troupe.bench.mapreduce;
 import dev.troupe.bench.drawn.DeltaLog;
 import dev.troupe.bench.drawn.Draw;
 import dev.troupe.bench.drawn.Input;
-import dev.troupe.bench.drawn.Outcome;
 import dev.troupe.bench.drawn.Work;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.work.Stint;
@@ -60,7 +59,10 @@ public final class DrawnBench {
   public DrawnTimes run(List<JobSystem> systems, Consumer<DrawnTimes> partial)
       throws IOException, InterruptedException {
     Folders.empty(plan.folder());
-    DrawnTimes times = new DrawnTimes(systems);
+    DrawnTimes times =
+        new DrawnTimes(
+            systems.stream().map(JobSystem::name).toList(),
+            systems.stream().filter(TroupeJobs.class::isInstance).map(JobSystem::name).toList());
     try {
       for (JobSystem system : systems) {
         contenders.put(system.name(), start(system, plan.folder().resolve(system.name())));
@@ -115,12 +117,13 @@ public final class DrawnBench {
       contender.clear(!series.containsKey(entry.getKey()));
     }
     String expected = digests.get(DrawnTimes.DUCKDB);
-    digests.forEach(
-        (system, digest) -> {
-          if (expected != null && !Outcome.same(expected, digest)) {
-            faults.add(system + " has the rows and digest " + digest + ", but DuckDB " + expected);
-          }
-        });
+    if (expected != null) {
+      digests.forEach(
+          (system, digest) ->
+              work.outcome()
+                  .difference(digest, expected)
+                  .ifPresent(what -> faults.add(system + " differs from DuckDB: it has " + what)));
+    }
     if (work.changes()) {
       series.remove(DrawnTimes.DUCKDB);
     }

@@ -49,9 +49,10 @@ public final class DrawnTimes {
   private final List<String> troupes;
   private final List<Row> rows = new ArrayList<>();
 
-  DrawnTimes(List<JobSystem> measured) {
-    systems = measured.stream().map(JobSystem::name).toList();
-    troupes = measured.stream().filter(TroupeJobs.class::isInstance).map(JobSystem::name).toList();
+  /** Takes the names of all systems, and of those among them that are Troupe's. */
+  DrawnTimes(List<String> systems, List<String> troupes) {
+    this.systems = systems;
+    this.troupes = troupes;
   }
 
   /** Returns the work's figures in a line, and its faults below that. */
