@@ -33,6 +33,9 @@ public record Declarations(
   /** The type in a CAST for a value without a type that is a moment even among texts. */
   public static final String ZONED = "ZONED" + AS_TEXT;
 
+  /** An empty text that is no value of the user. It tells a row's numbers from its texts. */
+  public static final String FIRST_TEXT = "char()";
+
   private static final Pattern COMMENT =
       Pattern.compile(
           "/\\*troupe TROUPE_TIME_(UTC|LOCAL|CHECKED) ([-+:/\\w]*+) ([-irnsdtpz]*+)\\*/(/\\*7\\*/)?");

@@ -205,8 +205,7 @@ record NumericRules(Source in) {
   }
 
   void requireNumber(Term money) {
-    // With an empty text the port tells a row's numbers from its texts.
-    if (!in.inSchema && !in.text(money).equals("''")) {
+    if (!in.inSchema && !in.text(money).equals(Declarations.FIRST_TEXT)) {
       in.replace(
           money, Functions.call("STORED_NUMBER", Functions.call("READ", in.text(money), 0), 0));
     }
@@ -304,7 +303,8 @@ record NumericRules(Source in) {
     if (isLiteral && (in.inSchema || new BigDecimal(text).precision() <= Functions.DIGITS)) {
       Functions.apply("NUMBER", text, 0L);
     } else if (it.first() >= 0 && !in.inSchema && (isLiteral || it.kind() == Kind.UNKNOWN)) {
-      in.replace(it, Functions.call(isLiteral ? "NUMBER" : "WHOLLY", exact(it), 0));
+      String digits = isLiteral ? "'" + text + "'" : exact(it);
+      in.replace(it, Functions.call(isLiteral ? "NUMBER" : "WHOLLY", digits, 0));
       return;
     }
     toNumeric(it);

@@ -25,6 +25,8 @@ final class Operations {
   Term apply(String name, List<Term> all, Term whole) {
     if (all.isEmpty() && !name.matches("DATE|TIME|DATETIME|COUNT")) {
       return whole;
+    } else if (name.matches("JULIANDAY|UNIXEPOCH|STRFTIME|TIMEDIFF")) {
+      all.forEach(times::makeReadable);
     }
     return switch (name) {
       case "+",

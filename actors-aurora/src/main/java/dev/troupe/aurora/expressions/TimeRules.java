@@ -2,6 +2,7 @@ package dev.troupe.aurora.expressions;
 
 import dev.troupe.aurora.expressions.Declarations.StoredZone;
 import dev.troupe.aurora.expressions.Type.Origin;
+import dev.troupe.aurora.types.SqlType;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +56,9 @@ final class TimeRules {
       if (it.kind() == Kind.UNKNOWN && target == Kind.DATE && met.isStored() && isSingle(it)) {
         // The port has read it, in each form that a row may have.
         requireOneType(convert.isLiteral(it) ? convert.call(it, "ISO", "") : it, Kind.DATE);
+        if (declaresTimestamp()) { // Then the port has left it its hour.
+          convert.call(it, "DAY", "");
+        }
       } else {
         convert.to(target, read(it, met));
       }
@@ -70,6 +74,11 @@ final class TimeRules {
     if (!range.isEmpty()) {
       in.replace(whole, "(" + range + in.text(whole) + ")");
     }
+  }
+
+  private boolean declaresTimestamp() {
+    return in.declarations.parameters().stream()
+        .anyMatch(it -> it == SqlType.TIMESTAMP || it == SqlType.TIMESTAMPTZ);
   }
 
   private static boolean isText(Term it) {
@@ -224,6 +233,8 @@ final class TimeRules {
         && it.first() >= 0
         && (in.declarations.hasOwnZone() || (in.inSchema && it.type().origin() == Origin.CLOCK))) {
       convert.to(Kind.DATE, it);
+    } else {
+      makeReadable(it);
     }
     if (kind == Kind.TIMESTAMP && it.kind() != Kind.TIMESTAMP && it.kind() != Kind.DATE) {
       boolean isMoment = isNow || it.kind() == Kind.TIMESTAMPTZ || it.kind().isNumber();
@@ -231,6 +242,13 @@ final class TimeRules {
     }
     return Type.of(kind)
         .from(in.text(whole).contains("subsec") ? Origin.UNCHECKED : Origin.FUNCTION);
+  }
+
+  /** SQLite's date functions give NULL for some spellings of a moment, such as the zone +02. */
+  void makeReadable(Term it) {
+    if (it.kind() == Kind.TIMESTAMPTZ && !it.type().isOfSqlite() && !in.inSchema) {
+      convert.to(Kind.TIMESTAMPTZ, it);
+    }
   }
 
   /** A statement calculates it once, whereas CURRENT_DATE is asked for each row. */

@@ -263,6 +263,12 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       // Drivers send 2.0 as 2, and a DECIMAL column stores 5.00 as 5.
       boolean fraction = type == SqlType.REAL && place.has(Trait.DIVIDES);
       Argument exact = exactly(bare);
+      if (type == SqlType.REAL
+          && place.has(Trait.COMPARED)
+          && exact.value() instanceof Long whole
+          && !isDouble(BigDecimal.valueOf(whole), whole)) {
+        return Optional.of(Argument.cast(bare, "NUMERIC")); // Only the engine tells doubles apart.
+      }
       return Optional.of(
           fraction && exact.value() instanceof Long whole ? Argument.of((double) whole) : exact);
     }

@@ -5,6 +5,7 @@ import static dev.troupe.aurora.types.AmbiguityCheck.NUMBER;
 import static dev.troupe.aurora.types.AmbiguityCheck.PARAMETER_BITS;
 import static dev.troupe.aurora.types.AmbiguityCheck.TEXT;
 
+import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.postgres.Comparisons.Bound;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
@@ -74,13 +75,14 @@ final class UntypedComparisons {
     List<Integer> places = small.isEmpty() ? great : small;
     Operand own = small.isEmpty() ? bound.great() : bound.small();
     String peer = text(small.isEmpty() ? bound.small() : bound.great());
-    return "%s AND %s(%3$s AND %5$s < '' OR %4$s AND %5$s >= '')"
+    return "%s AND %s(%3$s AND %5$s < %6$s OR %4$s AND %5$s >= %6$s)"
         .formatted(
             guard(places, peer, differs(own, peer, true)),
             small.isEmpty() ? "" : text(bound, widest) + " AND ",
             text(bound, asNumber(places)),
             text(bound, asText(places)),
-            peer);
+            peer,
+            Declarations.FIRST_TEXT);
   }
 
   /** Lets each parameter of two values or rows choose its reading by its counterpart. */

@@ -84,6 +84,7 @@ class ColumnTypesTest extends OnePort {
     inPlainSqlite("CREATE TABLE t (price MONEY); INSERT INTO t VALUES (0.1), (0.2), (1200.5)");
 
     assertThat(run("SELECT sum(price) FROM t WHERE price < 100")).containsExactly(0.3);
+    assertThat(run("SELECT price FROM t WHERE ? < price", 12)).containsExactly(1200.5);
   }
 
   @ParameterizedTest
@@ -105,6 +106,7 @@ class ColumnTypesTest extends OnePort {
     assertState("0A000", () -> run("INSERT INTO t (x) VALUES (?)", number));
     assertState("0A000", () -> run("INSERT INTO t (x) SELECT " + number));
     assertState("0A000", () -> run("SELECT ?::numeric", number));
+    assertState("0A000", () -> run("SELECT x FROM t UNION SELECT " + number));
     assertState("0A000", () -> run("ALTER TABLE t ADD y NUMERIC DEFAULT " + number));
     try (PreparedStatement declared = db.prepareStatement("UPDATE t SET x = ?")) {
       declared.setBigDecimal(1, new BigDecimal(number));
@@ -116,6 +118,18 @@ class ColumnTypesTest extends OnePort {
         () -> db.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY t (x) FROM STDIN", line));
 
     assertThat(run("SELECT x, s, r FROM t")).containsExactly(null, number, Double.valueOf(number));
+  }
+
+  @Test
+  void aLongWholeNumberFindsTheDoubleOrNumericThatItBecame() throws SQLException {
+    String odd = "9007199254740993";
+    run("CREATE TABLE t (r DOUBLE PRECISION); CREATE TABLE other (x NUMERIC)");
+    run("INSERT INTO t VALUES ('" + odd + "')");
+    run("INSERT INTO other VALUES (" + odd + "), (" + odd + " - 1)");
+
+    assertThat(run("SELECT rowid FROM t WHERE r = ? AND r >= '" + odd + "'", odd))
+        .containsExactly(1L);
+    assertThat(run("SELECT rowid FROM other WHERE x = ?", odd)).containsExactly(1L);
   }
 
   @Test

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeText;
 import java.io.StringReader;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -135,6 +138,35 @@ class OneSpellingTest extends OnePort {
                 .toString())
         .contains("SEARCH t USING COVERING INDEX")
         .doesNotContain("TEMP B-TREE");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2024-02-29 23:00:00-10", "2024-03-01T14:45:00+0545"})
+  void sqlitesFunctionsReadEachSpellingOfAnUncheckedMoment(String stored) throws SQLException {
+    inPlainSqlite("CREATE TABLE t (at TIMESTAMPTZ); INSERT INTO t VALUES ('" + stored + "')");
+    run("SET TIME ZONE 'UTC'");
+
+    assertThat(
+            run(
+                "SELECT date(at), time(at), datetime(at), unixepoch(at), strftime('%H', at), julianday(at) FROM t"))
+        .containsExactly(
+            "2024-03-01", "09:00:00", "2024-03-01 09:00:00", 1_709_283_600L, "09", 2_460_370.875);
+  }
+
+  @Test
+  void aDayIgnoresAnHourBesideADeclaredTimestamp() throws SQLException {
+    run("CREATE TABLE t (due DATE, at TIMESTAMP)");
+    run("INSERT INTO t VALUES ('2024-05-30', '2024-05-30')");
+    String sql = "SELECT due < '2024-05-30 12:00+03:00', due = ?, at < ? FROM t";
+
+    try (PreparedStatement query = db.prepareStatement(sql)) {
+      query.setObject(1, "2024-05-30 12:00:00", Types.OTHER);
+      query.setObject(2, LocalDateTime.of(2024, 5, 30, 12, 0));
+      try (ResultSet row = query.executeQuery()) {
+        assertThat(row.next()).isTrue();
+        assertThat(List.of(row.getInt(1), row.getInt(2), row.getInt(3))).containsExactly(0, 1, 1);
+      }
+    }
   }
 
   @Test
