@@ -127,8 +127,8 @@ class ColumnTypesTest extends OnePort {
     run("INSERT INTO t VALUES ('" + odd + "')");
     run("INSERT INTO other VALUES (" + odd + "), (" + odd + " - 1)");
 
-    assertThat(run("SELECT rowid FROM t WHERE r = ? AND r >= '" + odd + "'", odd))
-        .containsExactly(1L);
+    assertThat(run("SELECT rowid FROM t WHERE r = ?", odd)).containsExactly(1L);
+    assertThat(run("SELECT rowid FROM t WHERE r >= '" + odd + "'")).containsExactly(1L);
     assertThat(run("SELECT rowid FROM other WHERE x = ?", odd)).containsExactly(1L);
   }
 
