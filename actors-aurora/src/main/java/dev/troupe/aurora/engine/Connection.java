@@ -386,7 +386,8 @@ final class Connection {
               return code;
             }));
     int used = sqlite.memory.readInt(out + 4);
-    Prepared statement = new Prepared(sqlite, sqlite.memory.readInt(out));
+    boolean alters = new Tokens(sql).skipEmpty().is("ALTER");
+    Prepared statement = new Prepared(sqlite, sqlite.memory.readInt(out), alters);
     if (!new Tokens(new String(text, used, text.length - used, UTF_8)).skipEmpty().atEnd()) {
       statement.close();
       throw Tokens.severalStatements();

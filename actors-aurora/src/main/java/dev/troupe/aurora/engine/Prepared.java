@@ -28,12 +28,17 @@ final class Prepared {
   private final Sqlite sqlite;
   private final int handle;
   private final int parameters;
+
+  /** SQLite tests a new column's constraints by a query, whose column is not the client's. */
+  private final boolean alters;
+
   private List<SqlColumn> columns = List.of();
   private int columnsAt = -1;
   private long left;
 
-  Prepared(Sqlite sqlite, int handle) {
+  Prepared(Sqlite sqlite, int handle, boolean alters) {
     this.sqlite = sqlite;
+    this.alters = alters;
     this.handle = handle;
     this.parameters = sqlite.call("sqlite3_bind_parameter_count", handle);
   }
@@ -95,7 +100,7 @@ final class Prepared {
   /** Valid after a step, which may compile the statement again. */
   List<SqlColumn> columns() {
     int compiled = compilations();
-    if (compiled != columnsAt) {
+    if (compiled != columnsAt && !alters) {
       SqlColumn[] all = new SqlColumn[sqlite.call("sqlite3_column_count", handle)];
       Arrays.setAll(
           all,

@@ -193,7 +193,8 @@ final class Operations {
     for (Term it : sides) {
       if (it.type().hasSpellings()
           || it.kind() == Kind.FOREIGN
-          || (it.kind().isGuarded() && sides.get(0).kind() != sides.get(sides.size() - 1).kind())) {
+          || ((it.kind().isGuarded() || it.kind() == Kind.UUID)
+              && sides.get(0).kind() != sides.get(sides.size() - 1).kind())) {
         throw TypedSql.refusal("USING or NATURAL with a " + it.kind(), "ON a.x = b.x");
       }
     }

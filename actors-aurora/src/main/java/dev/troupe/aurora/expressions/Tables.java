@@ -5,11 +5,13 @@ import dev.troupe.aurora.expressions.Type.Origin;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Inference;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The schema's tables and views, by their names in upper case. */
@@ -33,12 +35,16 @@ final class Tables {
     }
   }
 
+  /** A foreign key: for each of its columns, the column of the parent that it refers to. */
+  record Reference(String parent, Map<String, String> columns) {}
+
   private final Inference.Database database;
   private final Map<String, String> spellings = new HashMap<>();
   private final Map<String, String> views = new HashMap<>();
   private final Map<String, String> definitions = new HashMap<>();
   private final Map<String, Boolean> guarded = new HashMap<>();
   private final Map<String, List<List<String>>> keys = new HashMap<>();
+  private final Map<String, Collection<Reference>> references = new HashMap<>();
   private final Map<String, List<String>> times = new HashMap<>();
   private final Map<String, List<Column>> columns = new HashMap<>();
 
@@ -81,6 +87,26 @@ final class Tables {
   /** The columns of each unique index, in upper case. */
   List<List<String>> uniqueKeys(String table) {
     return keys.computeIfAbsent(table, this::readKeys);
+  }
+
+  /** The foreign keys to tables that exist, in upper case. */
+  Collection<Reference> references(String table) {
+    return references.computeIfAbsent(table, this::readReferences);
+  }
+
+  private Collection<Reference> readReferences(String table) {
+    Map<Object, Reference> all = new HashMap<>();
+    for (List<Object> row :
+        database.rows(
+            "SELECT f.id, f.\"table\", f.\"from\", p.name"
+                + " FROM pragma_foreign_key_list(?) f, pragma_table_info(f.\"table\") p"
+                + " WHERE coalesce(upper(p.name) = upper(f.\"to\"), p.pk = f.seq + 1)",
+            spellings.getOrDefault(table, table))) {
+      all.computeIfAbsent(row.get(0), id -> new Reference(upper(row.get(1)), new TreeMap<>()))
+          .columns()
+          .put(upper(row.get(2)), upper(row.get(3)));
+    }
+    return all.values();
   }
 
   /** The times that the table's checks, indexes and triggers have as texts. */

@@ -56,13 +56,23 @@ record TimeConversions(Source in) {
 
   /** An unchecked TIMESTAMP loses its offset, unless the offsets show that moments were meant. */
   Term asWritten(Term it, Type column) {
-    boolean unsure =
-        column.kind() == Kind.TIMESTAMP
-            && column.origin() == Origin.UNCHECKED_COLUMN
-            && in.declarations.storedZone() == StoredZone.CHECKED;
-    return unsure && !in.inSchema
+    return mayBeMoment(column)
         ? in.replace(it.as(Kind.TIMESTAMP), Functions.call(Functions.WRITTEN, in.text(it), 0))
         : it;
+  }
+
+  /** A copy of an unchecked TIMESTAMP must not drop an offset that may have been meant. */
+  Term keepingItsMeaning(Term it, Type column) {
+    return column.kind() == Kind.TIMESTAMPTZ && mayBeMoment(it.type())
+        ? call(it, "IN_ZONE", in.declarations.zone())
+        : asWritten(it, it.type());
+  }
+
+  private boolean mayBeMoment(Type column) {
+    return column.kind() == Kind.TIMESTAMP
+        && column.origin() == Origin.UNCHECKED_COLUMN
+        && in.declarations.storedZone() == StoredZone.CHECKED
+        && !in.inSchema;
   }
 
   /** Wraps it in one of the operations of {@link TimeTexts}, which a literal gets at once. */

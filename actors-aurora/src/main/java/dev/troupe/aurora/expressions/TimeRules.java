@@ -50,13 +50,18 @@ final class TimeRules {
         in.inSchema
             && times.stream().anyMatch(it -> it.kind() != Kind.TIMESTAMPTZ && it.type().isStored());
     Kind target = keepsColumn || (local && kind == Kind.TIMESTAMPTZ) ? Kind.TIMESTAMP : kind;
+    if (met.origin() == Origin.COLUMN) {
+      all.stream()
+          .filter(it -> it.kind() == Kind.UNKNOWN && convert.isLiteral(it))
+          .forEach(it -> convert.call(it, "STRICT", ""));
+    }
     List<String> columns = new ArrayList<>();
     for (Term it : all) {
       String before = it.first() < 0 ? "" : in.text(it);
       if (it.kind() == Kind.UNKNOWN && target == Kind.DATE && met.isStored() && isSingle(it)) {
-        // The port has read it, in each form that a row may have.
+        // The port has read it in each form that a row may have, but may have left it its hour.
         requireOneType(convert.isLiteral(it) ? convert.call(it, "ISO", "") : it, Kind.DATE);
-        if (declaresTimestamp()) { // Then the port has left it its hour.
+        if (met.origin() == Origin.COLUMN || !seeksForms(operator)) {
           convert.call(it, "DAY", "");
         }
       } else {
@@ -76,9 +81,11 @@ final class TimeRules {
     }
   }
 
-  private boolean declaresTimestamp() {
-    return in.declarations.parameters().stream()
-        .anyMatch(it -> it == SqlType.TIMESTAMP || it == SqlType.TIMESTAMPTZ);
+  /** Whether the port has surely put a value's day among the forms that it looks for. */
+  private boolean seeksForms(String operator) {
+    return operator.matches("==?|<>|!=")
+        && in.declarations.parameters().stream()
+            .noneMatch(it -> it == SqlType.TIMESTAMP || it == SqlType.TIMESTAMPTZ);
   }
 
   private static boolean isText(Term it) {
@@ -280,7 +287,7 @@ final class TimeRules {
     boolean keepsText = column.origin() == Origin.UTC_COLUMN;
     boolean differs = kind.isTemporal() && (kind != column.kind() || value.type().isOfSqlite());
     if (!keepsText && (isFree || differs)) {
-      convert.to(column.kind(), value);
+      convert.to(column.kind(), convert.keepingItsMeaning(value, column));
     }
     if (column.scale() >= 0 && isFree) {
       convert.call(value, "SECONDS", column.scale());

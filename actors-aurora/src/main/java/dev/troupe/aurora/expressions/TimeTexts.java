@@ -35,9 +35,10 @@ final class TimeTexts {
    */
   static String apply(String operation, String text, String zone) {
     Optional<TimeText> read = TimeText.parse(text);
-    if (operation.equals("VALID") || operation.equals("ISO")) {
+    if (operation.equals("VALID") || operation.equals("ISO") || operation.equals("STRICT")) {
       boolean resembles = operation.equals("VALID") && text.matches("\\d{4}-\\d\\d");
-      if (read.isEmpty() && (resembles || MISLEADING.matcher(text).matches())) {
+      if (read.isEmpty()
+          && (resembles || operation.equals("STRICT") || MISLEADING.matcher(text).matches())) {
         throw TypedSql.refusal(
             "the time '" + text.substring(0, Math.min(text.length(), 40)) + "'",
             "a day and hour that exist, as in 2024-03-01 09:00:00, or CAST it AS TEXT");
@@ -64,6 +65,14 @@ final class TimeTexts {
           throw TypedSql.refusal(
               "the stored time '" + text + "', which has no zone,",
               "SET stored_time_zone = utc if CURRENT_TIMESTAMP wrote it, or else = local");
+        }
+        yield text;
+      }
+      case "IN_ZONE" -> {
+        if (it.zone() != null && !ZoneId.of(zone).getRules().isValidOffset(local, it.zone())) {
+          throw TypedSql.refusal(
+              "the TIMESTAMP '" + text + "', whose offset is not the session's, as a TIMESTAMPTZ",
+              "SET stored_time_zone = utc to keep its moment, or = local to ignore its offset");
         }
         yield text;
       }

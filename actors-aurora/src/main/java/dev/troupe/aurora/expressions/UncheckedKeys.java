@@ -3,12 +3,13 @@ package dev.troupe.aurora.expressions;
 import dev.troupe.aurora.expressions.Tables.Column;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * Keeps a time unique in a key whose rows may have any spelling. A new value takes the spelling of
  * the row that has it already, so that SQLite sees the conflict, or that of the text by which a
- * partial index, a check or a trigger looks for it.
+ * partial index, a check or a trigger looks for it. In a foreign key it takes its parent's.
  *
  * @param row the name under which the statement sees the row that it changes; empty for an INSERT
  */
@@ -35,9 +36,24 @@ record UncheckedKeys(Source in, Tables tables, String table, String row) {
               value,
               "CASE %s%s ELSE %s END".formatted(Functions.call(type, text, "'Z'"), cases, text));
         }
+        tables.references(table).forEach(it -> follow(it, Tables.upper(column.name()), values));
         tables.uniqueKeys(table).stream()
             .filter(key -> key.contains(Tables.upper(column.name())))
             .forEach(key -> in.replace(value, lookup(column, in.text(value), key, values)));
+      }
+    }
+  }
+
+  private void follow(Tables.Reference reference, String name, Map<String, Term> values) {
+    Map<String, Term> ofParent = new TreeMap<>();
+    reference.columns().forEach((own, its) -> ofParent.compute(its, (key, old) -> values.get(own)));
+    UncheckedKeys parent = new UncheckedKeys(in, tables, reference.parent(), "");
+    for (Column it : tables.columns(reference.parent(), in.declarations)) {
+      if (Tables.upper(it.name()).equals(reference.columns().get(name))
+          && it.value().type().hasSpellings()) {
+        Term value = values.get(name);
+        in.replace(
+            value, parent.lookup(it, in.text(value), List.copyOf(ofParent.keySet()), ofParent));
       }
     }
   }

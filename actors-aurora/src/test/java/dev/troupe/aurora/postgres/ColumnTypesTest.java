@@ -173,5 +173,19 @@ class ColumnTypesTest extends OnePort {
     assertState("23505", () -> run("INSERT INTO t VALUES (?)", key.replace("-", "")));
     assertThat(run("SELECT u FROM t WHERE u <= ?", key))
         .containsExactly("a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11");
+
+    inPlainSqlite("CREATE TABLE other (u UUID); INSERT INTO other VALUES ('" + key + "')");
+    assertThat(run("SELECT count(*) FROM t JOIN other ON t.u = other.u")).containsExactly(1L);
+    assertState("0A000", () -> run("SELECT count(*) FROM t JOIN other USING (u)"));
+  }
+
+  @Test
+  void aColumnIsAddedWithoutAResult() throws SQLException {
+    run("CREATE TABLE t (id INT); INSERT INTO t VALUES (1)");
+    try (PreparedStatement add = db.prepareStatement("ALTER TABLE t ADD n INT DEFAULT 2")) {
+      assertThat(add.getMetaData()).isNull();
+      assertThat(add.execute()).isFalse();
+    }
+    assertThat(run("SELECT n FROM t")).containsExactly(2L);
   }
 }

@@ -153,10 +153,14 @@ class OneSpellingTest extends OnePort {
             "2024-03-01", "09:00:00", "2024-03-01 09:00:00", 1_709_283_600L, "09", 2_460_370.875);
   }
 
-  @Test
-  void aDayIgnoresAnHourBesideADeclaredTimestamp() throws SQLException {
-    run("CREATE TABLE t (due DATE, at TIMESTAMP)");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDayIgnoresAnHourBesideValuesOfDeclaredTypes(boolean checked) throws SQLException {
+    String table = "CREATE TABLE t (due DATE, at TIMESTAMP)";
+    assertThat(checked ? run(table) : inPlainSqlite(table)).isEmpty();
     run("INSERT INTO t VALUES ('2024-05-30', '2024-05-30')");
+    assertThat(run("SELECT due IN (?::date, ?) FROM t", "2024-03-01", "2024-05-30T09:00:00"))
+        .containsExactly(1L);
     String sql = "SELECT due < '2024-05-30 12:00+03:00', due = ?, at < ? FROM t";
 
     try (PreparedStatement query = db.prepareStatement(sql)) {
@@ -167,6 +171,52 @@ class OneSpellingTest extends OnePort {
         assertThat(List.of(row.getInt(1), row.getInt(2), row.getInt(3))).containsExactly(0, 1, 1);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"t", "t (id, at)"})
+  void aForeignKeyFindsItsParentInAnySpelling(String parent) throws SQLException {
+    inPlainSqlite(
+        "CREATE TABLE t (id INT, at TIMESTAMPTZ, PRIMARY KEY (id, at));"
+            + " INSERT INTO t VALUES (1, '2024-03-01T09:00Z'), (2, '2024-03-01 11:00+02:00');"
+            + " CREATE TABLE other (sent TIMESTAMPTZ, n INT, FOREIGN KEY (n, sent) REFERENCES "
+            + parent
+            + ")");
+
+    run("INSERT INTO other VALUES (?, 2)", NINE);
+    run("INSERT INTO other SELECT at, id FROM t WHERE id = 1");
+    run("UPDATE other SET n = 1, sent = '2024-03-01 10:00' WHERE n = 2");
+
+    assertThat(run("SELECT sent FROM other")).hasSize(2).containsOnly("2024-03-01T09:00Z");
+    assertState("23503", () -> run("INSERT INTO other VALUES (?, 3)", NINE));
+    run("DROP TABLE other");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Invalid Date", "", "2024-08"})
+  void aTextThatIsNoTimeDeletesNothing(String text) throws SQLException {
+    run("CREATE TABLE t (due DATE, at TIMESTAMPTZ)");
+    run("INSERT INTO t VALUES ('2024-03-01', '2024-03-01')");
+
+    for (String condition : List.of("due < #", "at > #", "at NOT IN (#)", "# <> due")) {
+      String sql = "DELETE FROM t WHERE " + condition;
+      assertState("0A000", () -> run(sql.replace("#", "'" + text + "'")));
+      assertState("22007", () -> run(sql.replace("#", "?"), text));
+    }
+    assertThat(run("SELECT count(*) FROM t")).containsExactly(1L);
+  }
+
+  @Test
+  void aCopyOfAnUncheckedTimestampDropsNoOffsetOfAnotherPlace() throws SQLException {
+    inPlainSqlite("CREATE TABLE t (at TIMESTAMP); INSERT INTO t VALUES ('2024-03-01T09:00Z')");
+    run("CREATE TABLE other (at TIMESTAMPTZ)");
+    String copy = "INSERT INTO other SELECT at FROM t RETURNING at";
+
+    assertThatThrownBy(() -> run(copy)).hasMessageContaining("SET stored_time_zone");
+    run("SET stored_time_zone = utc");
+    assertThat(run(copy)).containsExactly(NINE);
+    run("SET stored_time_zone = local");
+    assertThat(run(copy)).containsExactly("2024-03-01 08:00:00+00:00");
   }
 
   @Test
