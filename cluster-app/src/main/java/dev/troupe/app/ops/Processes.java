@@ -14,6 +14,9 @@ public final class Processes {
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(5);
 
+  /** The index of {@code num_threads} among a process's fields. */
+  private static final int THREADS = 17;
+
   private Processes() {}
 
   /** True unless the process has ended; one that waits to be reaped by its parent has ended. */
@@ -21,9 +24,11 @@ public final class Processes {
     return process.isAlive() && !isZombie(process.pid());
   }
 
+  /** The state is that of the first thread. The others keep files and ports until they end. */
   private static boolean isZombie(long pid) {
     try {
-      return ProcessStart.fields(pid)[0].equals("Z");
+      String[] fields = ProcessStart.fields(pid);
+      return fields[0].equals("Z") && Integer.parseInt(fields[THREADS]) <= 1;
     } catch (IOException e) {
       return false; // not Linux, or gone: isAlive() has the word
     }
