@@ -30,7 +30,8 @@ class WatchAQueryTest {
         static int runs;
         static String hang() {
           System.err.println("it hangs");
-          while (true) { java.util.concurrent.locks.LockSupport.parkNanos(1_000_000); }
+          new java.util.concurrent.Semaphore(0).acquireUninterruptibly();
+          return "";
         }
         public Output define(Inputs in) {
           %s
