@@ -142,6 +142,7 @@ SELECT id, n, price, rate, '#' || due, '#' || paid, opens, made, sent, seen FROM
 == statement
 SELECT <@> FROM <table> ORDER BY id
 SELECT <converted> FROM <table> ORDER BY id
+SELECT n * <decimal> <sign> <decimal>, round(n * <decimal> / 2.0, 2) FROM <table> WHERE n * 0.1 <order> <decimal> ORDER BY id
 SELECT <unproven> FROM <table> ORDER BY id
 SELECT id FROM <table> WHERE <condition> ORDER BY id
 SELECT id, <condition> FROM <table> ORDER BY id

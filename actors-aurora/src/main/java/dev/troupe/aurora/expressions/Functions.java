@@ -98,6 +98,10 @@ public final class Functions {
                       it.setScale(Math.max(places(decimal(other)), it.stripTrailingZeros().scale()))
                           .toPlainString())
               .orElse(one);
+      case "/_OR_NULL", "%_OR_NULL", "MOD_OR_NULL" ->
+          decimal(other).signum() == 0
+              ? null
+              : apply(operation.replace("_OR_NULL", ""), one, other);
       case "+",
           "-",
           "*",

@@ -19,6 +19,9 @@ record NumericRules(Source in) {
   private static final Pattern LITERAL =
       Pattern.compile("-?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,3})?");
 
+  private static final Pattern DIVISION =
+      Pattern.compile("(" + Functions.SCALAR + "\\('(?:/|%|MOD))'");
+
   static Term literal(String text, Term place) {
     if (!LITERAL.matcher(text).matches()) {
       return place.as(text.startsWith("0X") ? Kind.INTEGER : Kind.REAL);
@@ -61,7 +64,9 @@ record NumericRules(Source in) {
     if (name.matches("NEGATE|ABS") && (cut || in.inSchema)) {
       return result;
     } else if (!declared) {
-      return cut || in.inSchema ? result : result.withExact(exact(name, all, whole));
+      return cut || in.inSchema
+          ? result
+          : inDecimal(kind, result.withExact(exact(name, all, whole)));
     } else if (cut) {
       throw TypedSql.refusal(
           name + " with a quotient that was cut to a double",
@@ -70,6 +75,12 @@ record NumericRules(Source in) {
     return in.inSchema
         ? in.replace(result, plain(name, all, result))
         : settle(result.withExact(exact(name, all, whole)));
+  }
+
+  /** Makes a double of it only at the end. As in SQLite, a division by zero gives NULL. */
+  private Term inDecimal(Kind operands, Term it) {
+    String exact = DIVISION.matcher(it.exact()).replaceAll("$1_OR_NULL'");
+    return operands == Kind.FRACTION ? in.replace(it, Functions.call("REAL", exact, 0)) : it;
   }
 
   private static Type traced(Type result, List<Term> operands) {
@@ -327,7 +338,8 @@ record NumericRules(Source in) {
               || value.kind() == Kind.OTHER
               || value.type().origin() == Origin.PARAMETER;
       if (mayBeLong && !in.inSchema) {
-        in.replace(value, Functions.call("WHOLLY", exact(value), 0));
+        Term digits = value.kind() == Kind.OTHER ? value.as(Kind.UNKNOWN) : value;
+        in.replace(value, Functions.call("WHOLLY", exact(digits), 0));
       } else {
         keepDigits(value);
       }

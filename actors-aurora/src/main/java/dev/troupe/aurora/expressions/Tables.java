@@ -19,6 +19,12 @@ final class Tables {
   private static final Pattern GUARDED =
       Pattern.compile(
           "(?i)((CURRENT_)?(DATE|TIME)(TZ|_TEXT)?|NUM|NUMERIC|DEC|DECIMAL|ZONED_TEXT|CREATE|ALTER)\\b|.*TIMESTAMP|DATETIME");
+
+  /** A literal with a point, in a calculation. */
+  private static final Pattern FRACTION =
+      Pattern.compile(
+          "(?i)(?:[\\w)\"?]\\s*+[-+]|[*/%]|round\\s*+\\()[-\\s(]*+\\d*+\\.\\d|\\.\\d++[\\s)]*+[-+*/%]");
+
   private static final Pattern TIME =
       Pattern.compile("(?i)(?<!DEFAULT )'(\\d\\d(?:\\d\\d-|:)[-+:. TZ\\d]+)'");
   private static final Pattern UTC_NOW =
@@ -65,6 +71,7 @@ final class Tables {
 
   /** False only if neither the text nor a table that it names has a type with rules of its own. */
   boolean mayGiveGuardedTypes(String sql) {
+    StringBuilder unquoted = new StringBuilder();
     for (Tokens in = new Tokens(sql); !in.atEnd(); in.next()) {
       String name = upper(TokenEditor.unquoted(in.token()));
       if (views.containsKey(name)
@@ -72,8 +79,9 @@ final class Tables {
           || (definitions.containsKey(name) && guarded.computeIfAbsent(name, this::isGuarded))) {
         return true;
       }
+      unquoted.append(in.token().startsWith("'") ? "x" : in.token());
     }
-    return false;
+    return FRACTION.matcher(unquoted).find();
   }
 
   private boolean isGuarded(String table) {

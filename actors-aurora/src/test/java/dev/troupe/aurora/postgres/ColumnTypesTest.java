@@ -133,6 +133,27 @@ class ColumnTypesTest extends OnePort {
   }
 
   @Test
+  void literalsWithAPointCalculateInDecimal() throws SQLException {
+    run("CREATE TABLE t (n INTEGER); INSERT INTO t VALUES (1), (3), (3)");
+
+    assertThat(run("SELECT round(sum(n) * 0.145, 2), sum(n * 1.15), 0.1 + 0.2 FROM t"))
+        .containsExactly(1.02, 8.05, 0.3);
+    assertThat(
+            run(
+                "SELECT round(n * 1.005, 2), n * 1.0 / 2, 100.0 / (n - 1) FROM t WHERE n * 0.1 + 0.2 = 0.3"))
+        .containsExactly(1.01, 0.5, null);
+  }
+
+  @Test
+  void aNumberFromJsonLosesNoDigit() throws SQLException {
+    run("CREATE TABLE t (x NUMERIC)");
+    String insert = "INSERT INTO t VALUES (json_extract('[%s]', '$[0]')) RETURNING x";
+
+    assertThat(run(insert.formatted("19.99"))).containsExactly(19.99);
+    assertState("0A000", () -> run(insert.formatted("1.123456789012345678")));
+  }
+
+  @Test
   void aCalculationKeepsItsDigitsOrFails() throws SQLException {
     run("CREATE TABLE t (x NUMERIC); INSERT INTO t VALUES (1.23456789)");
 

@@ -29,7 +29,7 @@ class TypedExpressionsTest extends OnePort {
           "SELECT count(*) FILTER (WHERE n) OVER w, sum(n) OVER (w RANGE 1 PRECEDING) FROM bill WINDOW w AS (ORDER BY n)",
           "SELECT group_concat(due, ' ' ORDER BY id DESC) AS every FROM bill GROUP BY n HAVING every > ''",
           "WITH RECURSIVE d(x) AS (SELECT '2024-03-01' UNION ALL SELECT date(x, '+1 day') FROM d WHERE x < '2024-03-04') SELECT x, n FROM d LEFT JOIN bill ON due = x",
-          "SELECT julianday(due) - julianday('2024-01-01'), strftime('%Y', at) + 1, due LIKE '2024-03%', 0.1 + 0.2 FROM bill",
+          "SELECT julianday(due) - julianday('2024-01-01'), strftime('%Y', at) + 1, due LIKE '2024-03%' FROM bill",
           "SELECT json_object('d', due, 'p', price) ->> 'p', name FROM bill, sqlite_schema, pragma_user_version",
           "SELECT n AS window, n left_over, 1 AS \"from\" FROM bill WHERE (id, n) IN (VALUES (1, 2))",
           "UPDATE OR IGNORE bill AS b SET (n, due) = (SELECT o.n, o.due) FROM bill o WHERE o.id = b.id RETURNING id",
