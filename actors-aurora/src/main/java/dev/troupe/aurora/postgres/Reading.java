@@ -335,8 +335,12 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     boolean keepsHour =
         place.has(Trait.KEEPS_HOUR) || oid == Parameters.TIMESTAMP || oid == Parameters.TIMESTAMPTZ;
     if (place.type().isTemporal() && place.type() != SqlType.DATE) {
-      boolean isMidnight =
-          place.type() == SqlType.TIMESTAMPTZ && oid == Parameters.UNSPECIFIED && !read.hasTime();
+      // As one of several values, as in coalesce, it may meet a TIMESTAMPTZ that only the engine
+      // sees.
+      boolean mayBeMoment =
+          place.type() == SqlType.TIMESTAMPTZ
+              || (place.has(Trait.MAY_BE_TEXT) && !place.has(Trait.STORED, Trait.MOMENT));
+      boolean isMidnight = mayBeMoment && oid == Parameters.UNSPECIFIED && !read.hasTime();
       return Argument.of(isMidnight ? text : forms.get(0));
     } else if (read.hasDay() && read.hasTime() && (place.type() != SqlType.DATE || keepsHour)) {
       Argument moment = Argument.of(forms.get(0));

@@ -173,6 +173,15 @@ class OneSpellingTest extends OnePort {
     }
   }
 
+  @Test
+  void aDaysZoneCountsOnlyBesideAMoment() throws SQLException {
+    run("CREATE TABLE t (at TIMESTAMP); INSERT INTO t VALUES ('2024-03-01')");
+    String day = "2024-03-01 +09";
+
+    assertThat(run("SELECT at = ?, at = coalesce(?, '2024-05-30'::timestamptz) FROM t", day, day))
+        .containsExactly(1L, 0L);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"t", "t (id, at)"})
   void aForeignKeyFindsItsParentInAnySpelling(String parent) throws SQLException {
