@@ -148,12 +148,14 @@ final class Machine {
     node.destroyForcibly().waitFor();
   }
 
-  /** Waits until the node, which was started, tells how it stands. */
+  /**
+   * Waits until the node answers. A first member refuses, and slowly, until the others have come.
+   */
   void awaitAnswer() {
     Await.until(
         name + " answers: " + root.resolve("node.txt"),
         LIMIT,
-        () -> !node.isAlive() || !status().join().equals(NO_ANSWER));
+        () -> !node.isAlive() || !status(LIMIT).join().equals(NO_ANSWER));
     if (!node.isAlive()) {
       throw new IllegalStateException(name + " does not start: " + root.resolve("node.txt"));
     }
@@ -191,8 +193,12 @@ final class Machine {
 
   /** What the node says of itself; missing if it does not answer in time. */
   CompletableFuture<JsonNode> status() {
+    return status(STATUS_LIMIT);
+  }
+
+  private CompletableFuture<JsonNode> status(Duration limit) {
     URI uri = URI.create("http://%s:%d/status".formatted(address, HTTP_PORT));
-    HttpRequest request = HttpRequest.newBuilder(uri).timeout(STATUS_LIMIT).build();
+    HttpRequest request = HttpRequest.newBuilder(uri).timeout(limit).build();
     return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
         .handle((answer, failure) -> failure == null ? read(answer.body()) : NO_ANSWER);
   }

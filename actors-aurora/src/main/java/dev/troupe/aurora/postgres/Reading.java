@@ -54,8 +54,11 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   Argument untyped(String text) {
     SqlType type = place.type();
     boolean zoned = !type.isTemporal() && !type.isNumber() && Temporals.hasZone(text);
-    if (zoned && settings.style() == TypeSettings.Style.JDBC) {
-      return isDayElsewhere(text) ? ambiguousDay(text) : asTime(text, Parameters.UNSPECIFIED);
+    boolean isJdbc = settings.style() == TypeSettings.Style.JDBC;
+    if (isJdbc && mayMeetMoment() && isDayElsewhere(text)) {
+      return ambiguousDay(text);
+    } else if (zoned && isJdbc) {
+      return asTime(text, Parameters.UNSPECIFIED);
     } else if (zoned
         && type == SqlType.ANY
         && !isTime()
@@ -82,15 +85,22 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
         : new Argument(typed.forms(), remedy, new Argument.Either(text, number), "");
   }
 
-  /** Whether it is a day that begins otherwise than the session's, and may meet a TIMESTAMPTZ. */
+  /** Whether it may meet a TIMESTAMPTZ, although its place has another type. */
+  private boolean mayMeetMoment() {
+    if (place.type().isTemporal()) {
+      return place.type() != SqlType.TIMESTAMPTZ && place.has(Trait.KEEPS_HOUR);
+    }
+    return !place.type().isNumber()
+        && (place.lookup().isEmpty() || place.has(Trait.MEETS_UNTYPED))
+        && !place.has(Trait.STORED, Trait.MOMENT);
+  }
+
+  /** Whether it is a day that begins otherwise than the session's. */
   private boolean isDayElsewhere(String text) {
-    return place.lookup().isEmpty()
-        && !place.has(Trait.STORED, Trait.MOMENT)
-        && TimeText.parse(text)
-            .filter(it -> !it.hasTime())
-            .filter(
-                it -> !settings.session().zone().getRules().isValidOffset(it.local(), it.zone()))
-            .isPresent();
+    return TimeText.parse(text)
+        .filter(it -> !it.hasTime() && it.zone() != null)
+        .filter(it -> !settings.session().zone().getRules().isValidOffset(it.local(), it.zone()))
+        .isPresent();
   }
 
   private static Argument ambiguousDay(String text) {
@@ -335,12 +345,8 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
     boolean keepsHour =
         place.has(Trait.KEEPS_HOUR) || oid == Parameters.TIMESTAMP || oid == Parameters.TIMESTAMPTZ;
     if (place.type().isTemporal() && place.type() != SqlType.DATE) {
-      // As one of several values, as in coalesce, it may meet a TIMESTAMPTZ that only the engine
-      // sees.
-      boolean mayBeMoment =
-          place.type() == SqlType.TIMESTAMPTZ
-              || (place.has(Trait.MAY_BE_TEXT) && !place.has(Trait.STORED, Trait.MOMENT));
-      boolean isMidnight = mayBeMoment && oid == Parameters.UNSPECIFIED && !read.hasTime();
+      boolean isMidnight =
+          place.type() == SqlType.TIMESTAMPTZ && oid == Parameters.UNSPECIFIED && !read.hasTime();
       return Argument.of(isMidnight ? text : forms.get(0));
     } else if (read.hasDay() && read.hasTime() && (place.type() != SqlType.DATE || keepsHour)) {
       Argument moment = Argument.of(forms.get(0));

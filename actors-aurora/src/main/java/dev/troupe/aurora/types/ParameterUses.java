@@ -262,10 +262,10 @@ final class ParameterUses {
     }
     Role first = roles.keySet().iterator().next();
     SqlType type = agreed(roles.get(first));
-    Set<SqlType> days = Set.of(SqlType.DATE);
-    if (type == SqlType.DATE
+    Set<SqlType> own = Set.of(type);
+    if ((type == SqlType.DATE || type == SqlType.TIMESTAMP)
         && (roles.containsKey(Role.UNTYPED)
-            || !roles.getOrDefault(Role.ALTERNATIVE, days).equals(days))) {
+            || !roles.getOrDefault(Role.ALTERNATIVE, own).equals(own))) {
       traits(parameter).add(Trait.KEEPS_HOUR);
     }
     boolean storedAsItIs =

@@ -16,7 +16,7 @@ public enum Trait {
   FRACTION,
   /** It meets a decimal column with more digits than a double has. */
   WIDE,
-  /** It is one of several values, as in coalesce, of which some may be no dates. */
+  /** It is one of several values, as in coalesce, of which some may be wider times. */
   KEEPS_HOUR,
   DIVIDES
 }

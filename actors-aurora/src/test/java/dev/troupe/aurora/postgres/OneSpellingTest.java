@@ -173,13 +173,23 @@ class OneSpellingTest extends OnePort {
     }
   }
 
-  @Test
-  void aDaysZoneCountsOnlyBesideAMoment() throws SQLException {
-    run("CREATE TABLE t (at TIMESTAMP); INSERT INTO t VALUES ('2024-03-01')");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT at = coalesce(?, '2024-05-30'::timestamptz) FROM t",
+        "SELECT ? <= coalesce(at, sent) FROM t",
+        "UPDATE t SET at = coalesce(?, sent)",
+        "UPDATE t SET due = coalesce(?, sent)"
+      })
+  void aDayOfAnotherZoneNeedsItsTypeBesideAMoment(String sql) throws SQLException {
     String day = "2024-03-01 +09";
+    run("CREATE TABLE t (due DATE, at TIMESTAMP, sent TIMESTAMPTZ)");
+    run("INSERT INTO t VALUES (?, ?, NULL)", day, day);
 
-    assertThat(run("SELECT at = ?, at = coalesce(?, '2024-05-30'::timestamptz) FROM t", day, day))
-        .containsExactly(1L, 0L);
+    assertState("42P18", () -> run(sql, day));
+    run(sql, "2024-03-01 +01");
+    assertThat(run("SELECT due = coalesce(?, due), at = ? FROM t", day, day))
+        .containsExactly(1L, 1L);
   }
 
   @ParameterizedTest

@@ -66,6 +66,7 @@ class ValuesTest extends OnePort {
   void rowsAreFoundInEitherForm(String condition, String argument, String ids) throws SQLException {
     int count = (int) condition.chars().filter(c -> c == '?').count();
     Object[] arguments = Collections.nCopies(count, argument).toArray();
+    run("SET TIME ZONE 'Europe/Berlin'");
 
     assertThat(run("SELECT id FROM t WHERE " + condition + " ORDER BY id", arguments))
         .hasToString(ids);
