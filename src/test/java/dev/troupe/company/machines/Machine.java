@@ -54,7 +54,8 @@ final class Machine {
   Machine(String name, String address, String settings, Path root, Path troupe) {
     this.name = name;
     this.address = address;
-    this.settings = settings;
+    // The switch forwards to the machine's loopback, where Linux knows no account for it.
+    this.settings = settings + "\ntroupe.allowed-accounts = [\"*\"]";
     this.root = root;
     this.troupe = troupe;
   }

@@ -7,9 +7,9 @@ enum Transport {
 
   /**
    * Raft's lanes, without TLS. A node does without TLS only at a loopback address, so the machines
-   * have such addresses, and route them over the switch. No machine sees the accounts of another.
+   * have such addresses, and route them over the switch.
    */
-  LANES("127.1.0.", "troupe.raft.lane.enabled = on, troupe.allowed-accounts = [\"*\"]");
+  LANES("127.1.0.", "troupe.raft.lane.enabled = on");
 
   private final String subnet;
   private final String settings;
