@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 class GfsNodeTest {
   private static final String NO_CHUNKS = "troupe.cluster.gfs.chunkserver = off";
 
+  /** A voter that leads before it has started GFS would leave the cluster without a master. */
+  private static final String NEVER_STANDS = "troupe.raft.election-timeout-max = 10d";
+
   private static <T> T await(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
   }
@@ -92,7 +95,8 @@ class GfsNodeTest {
             .config(
                 """
                 troupe.gfs { heartbeat = 100ms, server-lease = 200ms, master.start-wait = 200ms }
-                """);
+                """)
+            .configOfNode(name -> name.equals("n3") ? NEVER_STANDS : "");
     try (TroupeCluster cluster = nodes.start()) {
       Gfs gfs = cluster.on("n1", GfsNode::get).client();
       cluster.on("n2", GfsNode::get);
