@@ -943,6 +943,16 @@
             <proc>none</proc>
           </configuration>
           <executions>
+            <!-- Else the JVM generates code at the first use of each + on strings, which takes a
+                 tenth of a command's time. -->
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs>
+                  <arg>-XDstringConcat=inline</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
             <!-- Compiles a module's sources and tests once more, without the old files that
                  .mvn/unchecked lists, and fails on any warning of javac or Error Prone. It is apart
                  from the real compilation because javac cannot exempt single files from -Werror, and

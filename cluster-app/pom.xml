@@ -17,11 +17,19 @@
   </properties>
 
   <dependencies>
-    <!-- First on the class path. Its class files are too old for the class archive, so each command
-         opens all jars that stand before it. -->
+    <!-- First on the class path. Their class files are too old for the class archive, so a command
+         opens all jars that stand before them. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -26,8 +26,9 @@ public final class ServiceSpecs {
 
   /** As {@link #all}, but opens only as many jars as its reader needs. */
   public static Stream<ServiceSpec> search() {
-    return LOADER
-        .resources(LIST)
+    // The loader's stream looks for a second list before it gives the first, and opens all jars.
+    return Stream.concat(
+            Stream.ofNullable(LOADER.getResource(LIST)), Stream.of(LIST).flatMap(LOADER::resources))
         .flatMap(list -> read(list).lines())
         .map(line -> line.split("#", 2)[0].strip())
         .filter(name -> !name.isEmpty())
