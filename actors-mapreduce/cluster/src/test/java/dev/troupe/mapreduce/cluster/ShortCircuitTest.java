@@ -16,10 +16,13 @@ import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.testing.Await;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +135,31 @@ class ShortCircuitTest {
   }
 
   @Test
+  void aPackedFileIsReadFromTheReplicaToo() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    SplittableRandom random = new SplittableRandom(2);
+    expected.clear();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      for (int offset = 0; offset < 3 * CHUNK; offset += 17) {
+        String line = HexFormat.of().toHexDigits(random.nextLong());
+        expected.add(offset + "\t" + line);
+        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    await(
+        Source.single(ByteString.fromArray(packed.toByteArray()))
+            .runWith(gfs.write("/packed", WriteOptions.create()), cluster.system("n1")));
+
+    CompletionStage<JobStatus> job = submit("/packed", 1);
+
+    long withOutput = length + packed.size() + 2L * CHUNK;
+    assertThat(awaitServer(now -> now.usedBytes() >= withOutput).readBytes()).isLessThan(CHUNK);
+    assertThat(packed.size()).isGreaterThan(CHUNK);
+    ENDS.add(true);
+    assertOutput(job);
+  }
+
+  @Test
   void aDamagedReplicaCostsNoAttempt() throws IOException {
     String handle = await(gfs.locations("/in")).get(1).handle();
     Path replica = cluster.on("n1", ClusterNode::get).folder("gfs").resolve(handle + ".chunk");
@@ -156,8 +185,12 @@ class ShortCircuitTest {
   }
 
   private CompletionStage<JobStatus> submit(int attempts) {
+    return submit("/in", attempts);
+  }
+
+  private CompletionStage<JobStatus> submit(String input, int attempts) {
     Map<String, String> parameters = Map.of("job.attempts", Integer.toString(attempts));
-    return jobs.submit(new Offsets(), List.of("/in"), "/out", parameters)
+    return jobs.submit(new Offsets(), List.of(input), "/out", parameters)
         .thenCompose(begun -> jobs.client().whenEnded(begun.job()));
   }
 

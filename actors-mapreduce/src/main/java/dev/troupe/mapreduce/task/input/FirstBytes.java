@@ -4,6 +4,8 @@ import dev.troupe.mapreduce.task.SplitCut;
 
 /** Takes so many bytes from the beginning of a file. */
 public final class FirstBytes implements SplitCut {
+  private static final long MAX_REST = 8 << 20;
+
   private long left;
 
   public FirstBytes(long count) {
@@ -20,6 +22,16 @@ public final class FirstBytes implements SplitCut {
     int count = (int) Math.min(length, left);
     left -= count;
     return count;
+  }
+
+  /** The copy of a long rest would have to report its progress. */
+  @Override
+  public boolean skipTo(long offset) {
+    if (offset >= left || left - offset > MAX_REST) {
+      return false;
+    }
+    left -= offset;
+    return true;
   }
 
   @Override

@@ -52,7 +52,11 @@ public final class MapInput implements AutoCloseable {
     job = task.job();
     boolean shared = FileList.isList(task.split());
     plain = !shared && !Packing.isPacked(job, task.head());
-    total = plain ? task.split().length() : Files.size(task.input());
+    boolean isCopy = !task.input().endsWith(ReplicaRange.INPUT);
+    total =
+        plain
+            ? task.split().length()
+            : isCopy ? Files.size(task.input()) : task.split().fileLength();
     local = new LocalFile(ReplicaRange.open(task.input()));
     bundle = shared ? new DataInputStream(new BufferedInputStream(local, BUFFER)) : null;
   }
