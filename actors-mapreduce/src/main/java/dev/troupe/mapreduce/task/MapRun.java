@@ -149,8 +149,10 @@ public final class MapRun {
         shared = mapper;
         ofShared = context;
       }
+      boolean hasKeys = true;
       if (mapper instanceof WholeTaskMapper<?, ?, ?, ?> whole && reader instanceof RowReader rows) {
         whole.sieve().ifPresent(rows::sift);
+        hasKeys = false;
       }
       while (reader.next()) {
         status.record(records);
@@ -159,7 +161,7 @@ public final class MapRun {
             ofBytes.map((Lines) reader);
           } else {
             try {
-              mapper.map(reader.key(), reader.value(), context);
+              mapper.map(hasKeys ? reader.key() : null, reader.value(), context);
             } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
               if (!isMisfit(mapper, e)) {
                 place.set(place(file, reader.where()));

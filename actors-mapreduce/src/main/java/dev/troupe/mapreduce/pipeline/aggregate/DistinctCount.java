@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.pipeline.aggregate;
 import dev.troupe.mapreduce.pipeline.operator.Columns;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.CodeMemo;
 import dev.troupe.mapreduce.task.batch.ColumnValues;
 import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.sort.KeyTable;
@@ -60,6 +61,9 @@ public final class DistinctCount extends Aggregator {
     /** Each value behind the number of its group. */
     private final KeyTable sent = new KeyTable();
 
+    /** For each code of the values' dictionary a bit for each of the first groups that has it. */
+    private final CodeMemo groupsOfCode = new CodeMemo();
+
     private ByteBuffer last;
 
     Different(Scope scope) {
@@ -89,10 +93,18 @@ public final class DistinctCount extends Aggregator {
     public void addAll(int[] groups, Columns batch) {
       ColumnValues values = batch.of(value);
       boolean optional = value.result().isOptional();
+      long[] seen = groupsOfCode.of(values);
       entries.clear();
       int count = 0;
       for (int i = 0; i < batch.count(); i++) {
         int row = batch.rows()[i];
+        if (seen != null && groups[row] < Long.SIZE) {
+          long bit = 1L << groups[row];
+          if ((seen[values.code(row)] & bit) != 0) {
+            continue;
+          }
+          seen[values.code(row)] |= bit;
+        }
         if (values.isPresent(row)) {
           enter(count++, groups[row], optional ? values.component(row) : values.present(row));
         }
@@ -165,6 +177,7 @@ public final class DistinctCount extends Aggregator {
     @Override
     public void clear() {
       sent.clear();
+      groupsOfCode.clear();
       last = null;
     }
   }

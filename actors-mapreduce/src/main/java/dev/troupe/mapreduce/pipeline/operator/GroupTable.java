@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.pipeline.operator;
 
 import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
+import dev.troupe.mapreduce.task.batch.CodeMemo;
 import dev.troupe.mapreduce.task.batch.ColumnValues;
 import dev.troupe.mapreduce.task.batch.RowBatch;
 import dev.troupe.mapreduce.task.sort.KeyTable;
@@ -45,6 +46,9 @@ public abstract class GroupTable {
 
   /** Likewise keys that are whole numbers, each before its group and one. */
   private final long[] recentWholes = new long[2 * RECENT];
+
+  /** For each code of the key's dictionary its group and one. */
+  private final CodeMemo groupOfCode = new CodeMemo();
 
   private long charged;
 
@@ -111,12 +115,25 @@ public abstract class GroupTable {
 
   /** Finds each row's group, and puts it at the row's number. */
   protected final void groupsOf(Columns batch, int[] groups) {
+    long[] known = by.function() == null ? null : groupOfCode.of(batch.of(by.function()));
     if (by.isNone()) {
       Arrays.fill(groups, batch.count() == 0 ? 0 : groupOfKey(Nothing.NOTHING));
+    } else if (known != null) {
+      byCodes(batch.of(by.function()), known, batch.rows(), batch.count(), groups);
     } else if (by.function() != null && keys.size() <= RECENT / 2) {
       amongFew(batch.of(by.function()), batch.rows(), batch.count(), groups);
     } else {
       amongMany(batch, groups);
+    }
+  }
+
+  private void byCodes(ColumnValues values, long[] known, int[] rows, int count, int[] groups) {
+    for (int i = 0; i < count; i++) {
+      int code = values.code(rows[i]);
+      if (known[code] == 0) {
+        known[code] = encoded(values.component(rows[i])) + 1L;
+      }
+      groups[rows[i]] = (int) known[code] - 1;
     }
   }
 
@@ -242,6 +259,7 @@ public abstract class GroupTable {
     reset();
     keys.clear();
     charged = 0;
+    groupOfCode.clear();
     Arrays.fill(recentWholes, 0);
     if (recentKeys != null) {
       Arrays.fill(recentKeys, null);

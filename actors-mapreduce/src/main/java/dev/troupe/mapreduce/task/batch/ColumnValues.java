@@ -12,8 +12,12 @@ public final class ColumnValues {
   private final long[] numbers = new long[RowBatch.MOST_ROWS];
   private final boolean[] missing = new boolean[RowBatch.MOST_ROWS];
 
-  /** The component's own values; null if it has numbers. */
+  private final int[] codes = new int[RowBatch.MOST_ROWS];
+
+  /** The values without their {@code Optional}s; null if it has numbers. */
   private Object[] objects;
+
+  private Object[] dictionary;
 
   private Kind kind;
   private boolean optional;
@@ -25,30 +29,44 @@ public final class ColumnValues {
     optional = column.field().optional();
     objects = null;
     ColumnVector vector = column.unconverted();
+    dictionary = vector == null ? null : vector.dictionary();
+    for (int i = 0; dictionary != null && i < count; i++) {
+      codes[i] = vector.codes()[rows[i]];
+    }
     if (vector != null && vector.hasNumbers() && (vector.isBare(kind) || vector.scale() >= 0)) {
       scale = vector.scale();
       return copy(vector.codes(), vector.numbers(), rows, count) || optional;
-    } else if (!column.fill(rows, count)) {
+    } else if (!column.fillPlain(rows, count)) {
       return false;
     } else if (column.array() instanceof long[] bare) {
       System.arraycopy(bare, 0, numbers, 0, count);
       Arrays.fill(missing, 0, count, false);
     } else {
-      objects = (Object[]) column.array();
+      objects = column.plain();
     }
     return true;
   }
 
   /** Whether all are present. */
-  private boolean copy(int[] codes, long[] entries, int[] rows, int count) {
+  private boolean copy(int[] ofRows, long[] entries, int[] rows, int count) {
     boolean anyMissing = false;
     for (int i = 0; i < count; i++) {
-      int code = codes[rows[i]];
+      int code = ofRows[rows[i]];
       missing[i] = code == ColumnVector.MISSING;
       anyMissing |= missing[i];
       numbers[i] = code == ColumnVector.MISSING ? 0 : entries[code];
     }
     return !anyMissing;
+  }
+
+  /** The entries of which the rows have a {@link #code}, for comparison only; null if none. */
+  public Object[] dictionary() {
+    return dictionary;
+  }
+
+  /** 0 for a missing value, and else the place in the {@link #dictionary}, from 1. */
+  public int code(int row) {
+    return codes[row] - ColumnVector.MISSING;
   }
 
   /** Whether it has {@link #number}s. */
@@ -72,14 +90,13 @@ public final class ColumnValues {
   }
 
   public boolean isPresent(int row) {
-    return !optional
-        || (objects == null ? !missing[row] : ((Optional<?>) objects[row]).isPresent());
+    return objects == null ? !missing[row] : objects[row] != null;
   }
 
   /** A value that {@link #isPresent}, without its {@code Optional}. */
   public Object present(int row) {
     if (objects != null) {
-      return optional ? ((Optional<?>) objects[row]).orElseThrow() : objects[row];
+      return objects[row];
     }
     return switch (kind) {
       case INT -> (Object) (int) numbers[row];
@@ -91,12 +108,10 @@ public final class ColumnValues {
 
   /** What the record's accessor would return. */
   public Object component(int row) {
-    if (objects != null) {
-      return objects[row];
-    } else if (!optional) {
+    if (!optional) {
       return present(row);
     }
-    return missing[row] ? Optional.empty() : Optional.of(present(row));
+    return isPresent(row) ? Optional.of(present(row)) : Optional.empty();
   }
 
   /** Writes what the component's codec would, if that is a whole number. */
@@ -114,7 +129,7 @@ public final class ColumnValues {
   public int touch(int[] rows, int count) {
     int sum = 0;
     for (int i = 0; objects != null && i < count; i++) {
-      sum += isPresent(rows[i]) && present(rows[i]) instanceof String text ? text.length() : 0;
+      sum += objects[rows[i]] instanceof String text ? text.length() : 0;
     }
     return sum;
   }

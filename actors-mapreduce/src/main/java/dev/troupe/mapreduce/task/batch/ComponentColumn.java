@@ -19,6 +19,9 @@ public final class ComponentColumn {
   private final boolean needsNoConversion;
   private final Object[] objects = new Object[RowBatch.MOST_ROWS];
 
+  /** The same without their {@code Optional}s; null for a missing value. */
+  private final Object[] plain;
+
   /** Null unless the component takes a bare number. */
   private final long[] numbers;
 
@@ -28,6 +31,7 @@ public final class ComponentColumn {
     this.field = field;
     this.vector = vector;
     this.conversion = conversion;
+    plain = field.optional() ? new Object[RowBatch.MOST_ROWS] : objects;
     needsNoConversion = field.declared() == null && field.kind() == stored.kind();
     numbers = RecordCode.takesNumbers(type) ? new long[RowBatch.MOST_ROWS] : null;
   }
@@ -36,6 +40,7 @@ public final class ComponentColumn {
   public ComponentColumn(Class<?> type, Column field, Object constant) {
     this(type, field, null, field, null);
     Arrays.fill(objects, constant);
+    unwrap(objects.length);
     unbox(objects.length);
   }
 
@@ -54,18 +59,30 @@ public final class ComponentColumn {
 
   /** Fills the array from these rows. If a value does not fit, it returns false or throws. */
   boolean fill(int[] rows, int count) {
+    boolean fits = fillPlain(rows, count);
+    if (fits && vector != null && needsNoConversion && field.optional()) {
+      wrap(count);
+    }
+    return fits;
+  }
+
+  Object[] plain() {
+    return plain;
+  }
+
+  /** Likewise, but makes no {@code Optional}s: objects are only sure to be in {@link #plain}. */
+  boolean fillPlain(int[] rows, int count) {
     if (vector == null) {
       return true;
     } else if (numbers != null && vector.isBare(field.kind())) {
       return vector.copyNumbers(rows, count, numbers);
     }
-    boolean present = vector.copyValues(rows, count, objects);
+    boolean present = vector.copyValues(rows, count, plain);
     if (!needsNoConversion) {
       convert(count);
+      unwrap(count);
     } else if (!(present || field.optional()) || hasBytesForText(count)) {
       return false;
-    } else if (field.optional()) {
-      wrap(count);
     }
     unbox(count);
     return true;
@@ -113,7 +130,7 @@ public final class ComponentColumn {
   private boolean hasBytesForText(int count) {
     if (field.kind() == Column.Kind.STRING) {
       for (int i = 0; i < count; i++) {
-        if (objects[i] instanceof byte[]) {
+        if (plain[i] instanceof byte[]) {
           return true;
         }
       }
@@ -123,13 +140,19 @@ public final class ComponentColumn {
 
   private void convert(int count) {
     for (int i = 0; i < count; i++) {
-      objects[i] = conversion.field(objects[i], field);
+      objects[i] = conversion.field(plain[i], field);
     }
   }
 
   private void wrap(int count) {
     for (int i = 0; i < count; i++) {
-      objects[i] = Optional.ofNullable(objects[i]);
+      objects[i] = Optional.ofNullable(plain[i]);
+    }
+  }
+
+  private void unwrap(int count) {
+    for (int i = 0; field.optional() && i < count; i++) {
+      plain[i] = ((Optional<?>) objects[i]).orElse(null);
     }
   }
 
