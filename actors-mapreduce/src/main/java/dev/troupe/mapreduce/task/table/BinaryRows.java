@@ -25,6 +25,7 @@ public final class BinaryRows implements Rows {
   /** If so, there is one row without values, also in an empty file. */
   private final boolean onlyColumns;
 
+  private final boolean hasBatches;
   private int asked;
 
   public BinaryRows(
@@ -33,6 +34,9 @@ public final class BinaryRows implements Rows {
     this.source = source;
     path = split.path();
     onlyColumns = TableParameters.wantsOnlyColumns(job);
+    // A worker of 0.6 sifts only Parquet, and all attempts must number the skipped records alike.
+    hasBatches =
+        !onlyColumns && (!job.skipBadRecords() || format.name().equals(BinaryFormat.PARQUET));
     try {
       rows = format.read(file, split, TableParameters.wanted(job), InputFilter.of(job));
     } catch (IOException | RuntimeException | StackOverflowError e) {
@@ -103,7 +107,7 @@ public final class BinaryRows implements Rows {
 
   @Override
   public RowBatch batch() {
-    return onlyColumns ? null : rows.batch();
+    return hasBatches ? rows.batch() : null;
   }
 
   @Override
