@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
+import dev.troupe.mapreduce.task.scan.EightBytes;
+
 /** Checks UTF-8 without decoding it, which the JDK cannot do. */
 final class Utf8Check {
 
@@ -10,7 +12,10 @@ final class Utf8Check {
     int end = from + length;
     int at = from;
     while (at < end) {
-      if (bytes[at] >= 0) {
+      if (at + Long.BYTES <= end && (EightBytes.at(bytes, at) & EightBytes.MARKS) == 0) {
+        at += Long.BYTES;
+        continue;
+      } else if (bytes[at] >= 0) {
         at++;
         continue;
       }

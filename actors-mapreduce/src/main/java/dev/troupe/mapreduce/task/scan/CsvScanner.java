@@ -48,6 +48,13 @@ public final class CsvScanner extends RowScanner {
   /** For each column its slot, or -1. */
   private final int[] slotOf;
 
+  /** Where the 64 bytes begin for which {@link #ends} has a bit each. */
+  private int stretch = -Long.SIZE;
+
+  /** Marks the bytes that end a field without quotes. */
+  private long ends;
+
+  private long wordsOfStretch;
   private boolean hasDoubledQuote;
 
   /** False if two components have one column. */
@@ -156,16 +163,38 @@ public final class CsvScanner extends RowScanner {
   }
 
   private int endOfBare(int from) {
-    for (int at = from; at <= lastWord; at += Long.BYTES) {
-      long word = EightBytes.at(bytes, at);
-      words |= word;
-      long marks =
-          equal(word, separator) | equal(word, '\n') | equal(word, '\r') | equal(word, quote);
-      if (marks != 0) {
-        return at + EightBytes.first(marks);
+    for (int at = from; at <= lastWord; at = stretch + Long.SIZE) {
+      if (at < stretch || at - stretch >= Long.SIZE) {
+        findEnds(at);
+      }
+      words |= wordsOfStretch;
+      long ahead = ends >>> (at - stretch);
+      if (ahead != 0) {
+        return at + Long.numberOfTrailingZeros(ahead);
       }
     }
     return UNUSUAL;
+  }
+
+  /** One loop without a branch for each field is quicker than a search from each one's start. */
+  private void findEnds(int from) {
+    long found = 0;
+    long all = 0;
+    for (int i = 0; i < Long.SIZE && from + i <= lastWord; i += Long.BYTES) {
+      long word = EightBytes.at(bytes, from + i);
+      all |= word;
+      long marks =
+          equal(word, separator) | equal(word, '\n') | equal(word, '\r') | equal(word, quote);
+      found |= EightBytes.bits(marks) << i;
+    }
+    stretch = from;
+    ends = found;
+    wordsOfStretch = all;
+  }
+
+  @Override
+  void forgetBytes() {
+    stretch = -Long.SIZE;
   }
 
   private int behindQuoted(int from) {

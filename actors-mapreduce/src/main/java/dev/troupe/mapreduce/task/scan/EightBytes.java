@@ -24,6 +24,11 @@ public final class EightBytes {
     return ~(((difference & ~MARKS) + ~MARKS) | difference) & MARKS;
   }
 
+  /** One bit for each mark, the first byte's at the lowest place. */
+  static long bits(long marks) {
+    return ((marks >>> 7) * 0x0102040810204080L) >>> 56;
+  }
+
   /** The index of the first marked byte. */
   public static int first(long marks) {
     return Long.numberOfTrailingZeros(marks) >>> 3;

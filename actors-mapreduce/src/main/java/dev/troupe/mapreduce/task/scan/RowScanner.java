@@ -34,6 +34,9 @@ public abstract class RowScanner {
   /** -1 while the current row is the general reader's. */
   private int current = -1;
 
+  /** Whether all scanned rows are. */
+  private boolean isAscii;
+
   byte[] bytes;
 
   /** No word that begins behind it lies in the window. */
@@ -91,6 +94,9 @@ public abstract class RowScanner {
     return true;
   }
 
+  /** The window has moved. */
+  void forgetBytes() {}
+
   /** Fills the tokens from {@code first} on, and returns where the next row begins. */
   abstract int scanRow(int from, int first);
 
@@ -106,9 +112,14 @@ public abstract class RowScanner {
     if (!isReady()) {
       return 0;
     }
+    int before = lastWord;
     lastWord = window.readAhead() - Long.BYTES;
     bytes = window.buffer();
     starts[0] = window.next();
+    if (lastWord != before || offsetOfBuffer != window.nextOffset() - starts[0]) {
+      forgetBytes();
+    }
+    isAscii = true;
     offsetOfBuffer = window.nextOffset() - starts[0];
     firstNumber = window.nextNumber();
     lines = 0;
@@ -120,6 +131,7 @@ public abstract class RowScanner {
           || ((words & EightBytes.MARKS) != 0 && !window.isUtf8(starts[size], end))) {
         break;
       }
+      isAscii &= (words & EightBytes.MARKS) == 0;
       starts[++size] = end;
       linesBefore[size] = ++lines;
     }
@@ -145,8 +157,12 @@ public abstract class RowScanner {
     forms[token] = form;
   }
 
+  @SuppressWarnings("deprecation") // Right for ASCII, and the only constructor that just copies.
   final String text(int token) {
-    return new String(bytes, froms[token], tos[token] - froms[token], UTF_8);
+    int length = tos[token] - froms[token];
+    return isAscii
+        ? new String(bytes, 0, froms[token], length)
+        : new String(bytes, froms[token], length, UTF_8);
   }
 
   final void moveTo(int row) {

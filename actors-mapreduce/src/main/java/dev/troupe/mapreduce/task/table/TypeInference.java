@@ -73,8 +73,17 @@ public final class TypeInference {
 
   /** Whether a number would lose something of this text, such as a leading zero. */
   static boolean isCode(String text, Scalars source) {
+    if (isPlainNumber(text)) {
+      return false;
+    }
     String number = Scalars.trimmed(text);
     return beginsAsCode(number) && source.numbers.normalized(number, false) != null;
+  }
+
+  /** Begins with 1 to 9, and has no exponent, as nearly all numbers do. */
+  private static boolean isPlainNumber(String text) {
+    char first = text.isEmpty() ? ' ' : text.charAt(0);
+    return first > '0' && first <= '9' && text.indexOf('e') < 0 && text.indexOf('E') < 0;
   }
 
   /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
