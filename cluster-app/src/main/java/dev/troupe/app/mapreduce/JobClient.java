@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -62,7 +63,7 @@ public final class JobClient implements AutoCloseable {
     this.remote = remote;
     this.socket = socket;
     this.page = page;
-    this.lane = new Fallback<>(connect);
+    this.lane = new Fallback<>(() -> uninterrupted(connect));
   }
 
   /** Over this connection alone, which stays the caller's to close. */
@@ -151,7 +152,8 @@ public final class JobClient implements AutoCloseable {
     if (remote.isPresent() && call.method().getDeclaringClass().isInstance(remote.get().jobs())) {
       return call.on(remote.get().jobs());
     }
-    Optional<CompletionStage<?>> answer = socket.flatMap(node -> uninterrupted(node, call));
+    Optional<CompletionStage<?>> answer =
+        socket.flatMap(node -> uninterrupted(() -> node.call(call)));
     return answer.isPresent()
         ? answer.get()
         : call.on(
@@ -163,10 +165,15 @@ public final class JobClient implements AutoCloseable {
 
   /**
    * Ctrl-C interrupts a chain's thread. That would close the socket amid a call, and the command
-   * would neither know of a job that it has just submitted, nor have a way to clean up.
+   * would neither know of a job that it has just submitted, nor have a way to clean up. It would
+   * also break the start of the lane's ActorSystem.
    */
-  private static Optional<CompletionStage<?>> uninterrupted(SocketClient node, Call call) {
-    return CompletableFuture.supplyAsync(() -> node.call(call), OwnThread::execute).join();
+  private static <T> T uninterrupted(Supplier<T> work) {
+    try {
+      return CompletableFuture.supplyAsync(work, OwnThread::execute).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+    }
   }
 
   GfsConnection files() {
@@ -180,7 +187,9 @@ public final class JobClient implements AutoCloseable {
 
   /** Empty if the data lane has to stream the piece. */
   Optional<byte[]> fetchThroughNode(JobSpec job, Split split, byte[] head) {
-    return socket.flatMap(node -> node.attempt(JobCalls.class, it -> it.fetch(job, split, head)));
+    return socket.flatMap(
+        node ->
+            uninterrupted(() -> node.attempt(JobCalls.class, it -> it.fetch(job, split, head))));
   }
 
   /**

@@ -47,6 +47,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -371,5 +372,26 @@ class JobSocketTest {
     node = placeIn("long".repeat(30));
     open();
     assertThat(command(node, PATIENT)).isEmpty();
+  }
+
+  @Test
+  void anInterruptBreaksNeitherAFetchNorTheStartOfTheLane() {
+    open();
+    gfs.put("/in", new byte[] {7});
+    Supplier<MapReduceConnection> lane =
+        () -> {
+          throw new IllegalStateException("interrupted: " + Thread.currentThread().isInterrupted());
+        };
+    JobClient client = JobClient.through(node, PATIENT, lane).orElseThrow();
+    opened.add(client);
+
+    Thread.currentThread().interrupt();
+    try {
+      assertThat(client.fetchThroughNode(SPEC, new Split("/in", 0, 1, 1), new byte[0]))
+          .contains(new byte[] {7});
+      assertThatThrownBy(client::connection).hasMessage("interrupted: false");
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
   }
 }

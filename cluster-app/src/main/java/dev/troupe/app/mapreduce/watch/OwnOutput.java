@@ -8,9 +8,11 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
+import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.net.Hashes;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -37,8 +39,8 @@ public final class OwnOutput {
     /** Differs after any change within. */
     List<?> look() throws IOException;
 
-    /** Deletes what the latest look has found. */
-    void delete() throws IOException;
+    /** Deletes what the latest look has found. False if something has changed since, and stays. */
+    boolean delete() throws IOException;
   }
 
   private String digest;
@@ -57,13 +59,12 @@ public final class OwnOutput {
       return true;
     } else if (digest.equals(NONE)) {
       return false;
-    } else if (!digest.equals(digestOf(folder))) {
+    } else if (!digest.equals(digestOf(folder)) || !folder.delete()) {
       throw new CommandFailure(
           ExitCode.FAILED,
           folder.path()
               + " has changed since this session wrote it, so it stays; move or delete it, and save again");
     }
-    folder.delete();
     digest = NONE;
     return true;
   }
@@ -84,8 +85,9 @@ public final class OwnOutput {
   }
 
   public static Folder inGfs(JobClient client, String path) {
-    return new InGfs(
-        client.resolve(path).replaceAll("(?<=.)/+$", ""), new JobStart(client).files());
+    JobStart start = new JobStart(client);
+    String folder = client.resolve(path).replaceAll("(?<=.)/+$", "");
+    return new InGfs(folder, start.newFolder("watch"), start.files(), new ArrayList<>());
   }
 
   /** It follows no link. */
@@ -111,14 +113,20 @@ public final class OwnOutput {
     }
 
     @Override
-    public void delete() throws IOException {
-      for (Path file : found) {
-        Files.delete(file);
+    public boolean delete() throws IOException {
+      try {
+        for (Path file : found) {
+          Files.delete(file);
+        }
+        return true;
+      } catch (DirectoryNotEmptyException added) {
+        return false;
       }
     }
   }
 
-  private record InGfs(String path, JobFiles files) implements Folder {
+  private record InGfs(String path, String aside, JobFiles files, List<Object> found)
+      implements Folder {
     @Override
     public boolean mayExist() {
       return GfsConnection.await(files.exists(path).exceptionally(unknown -> true));
@@ -127,14 +135,31 @@ public final class OwnOutput {
     /** The totals also count the files that a job would skip. */
     @Override
     public List<?> look() {
-      return List.of(
-          GfsConnection.await(files.listing(List.of(path))).files(),
-          GfsConnection.await(files.version(path)));
+      found.clear();
+      found.addAll(contentOf(path));
+      return found;
     }
 
+    private List<Object> contentOf(String folder) {
+      FolderVersion totals = GfsConnection.await(files.version(folder));
+      List<Object> content = new ArrayList<>(List.of(totals.files(), totals.length()));
+      for (var file : GfsConnection.await(files.listing(List.of(folder))).files()) {
+        content.add(List.of(file.path().substring(folder.length()), file.fileId(), file.length()));
+      }
+      return content;
+    }
+
+    /** It looks again under another name, at which nobody else can write meanwhile. */
     @Override
-    public void delete() {
-      GfsConnection.await(files.delete(path));
+    public boolean delete() {
+      GfsConnection.await(files.move(path, aside, false));
+      boolean same = false;
+      try {
+        same = contentOf(aside).equals(found);
+      } finally {
+        GfsConnection.await(same ? files.delete(aside) : files.move(aside, path, false));
+      }
+      return same;
     }
   }
 }
