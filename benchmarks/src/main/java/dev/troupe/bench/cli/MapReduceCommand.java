@@ -42,7 +42,7 @@ final class MapReduceCommand extends ReportingCommand {
   static final String NAME = "mapreduce";
 
   private static final String SYSTEMS =
-      "troupe,troupe-jobs,spark,spark-rdd,spark-sql,duckdb,hadoop,plain";
+      "troupe,troupe-watch,troupe-jobs,spark,spark-rdd,spark-sql,duckdb,hadoop,plain";
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
@@ -331,6 +331,9 @@ final class MapReduceCommand extends ReportingCommand {
     for (int count : nodes) {
       if (systems.contains(TroupeJobs.NAME)) {
         measured.add(troupe.on(count));
+      }
+      if (drawn != null && systems.contains(TroupeJobs.WATCH)) {
+        measured.add(troupe.on(count).watching());
       }
       TroupeJobs handWritten = troupe.on(count).withHandWritten();
       if (systems.contains(TroupeJobs.HAND_WRITTEN) && works.stream().anyMatch(handWritten::does)) {

@@ -8,22 +8,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Troupe's nodes, which keep each input in GFS from its first work on. */
 final class ClusterContender implements Contender {
   private static final String RESULTS = "/results";
 
+  private static final String OF_SESSION = "session";
+
   private final ClusterRunner runner;
-  private final Map<String, String> parameters;
+  private final TroupeJobs system;
   private final Path inputs;
   private final Path copy;
   private final Set<String> uploaded = new HashSet<>();
 
-  ClusterContender(ClusterRunner runner, Map<String, String> parameters, Path inputs) {
+  /** Null unless the current work runs in one. */
+  private WatchSession session;
+
+  ClusterContender(ClusterRunner runner, TroupeJobs system, Path inputs) {
     this.runner = runner;
-    this.parameters = parameters;
+    this.system = system;
     this.inputs = inputs;
     this.copy = runner.nodes().folder().resolve("result");
   }
@@ -47,20 +51,37 @@ final class ClusterContender implements Contender {
 
   @Override
   public void run(Work work, Path files, String job) throws IOException, InterruptedException {
-    List<String> words =
-        new ArrayList<>(Work.filled(work.troupe(), "", files, RESULTS + "/" + job));
-    parameters.forEach((name, value) -> words.add(2, "-D" + name + "=" + value));
-    troupe(words.get(0), words.subList(1, words.size()).toArray(String[]::new));
+    boolean watches = system.watches() && work.troupe().get(2).endsWith(".java");
+    String output = RESULTS + "/" + (watches ? OF_SESSION : job);
+    List<String> words = new ArrayList<>(Work.filled(work.troupe(), "", files, output));
+    Path source = Path.of(words.get(2));
+    system.tuning().parameters().forEach((name, value) -> words.add(2, "-D" + name + "=" + value));
+    if (!watches) {
+      troupe(words.get(0), words.subList(1, words.size()).toArray(String[]::new));
+      return;
+    } else if (session == null) {
+      words.addAll(2, List.of("--watch", "--data=" + runner.nodes().folder()));
+      words.add(0, system.where().launcher().toString());
+      session = new WatchSession(words, source);
+    } else {
+      session.save();
+    }
+    session.awaitRun();
   }
 
   @Override
   public Path output(String job) throws IOException, InterruptedException {
-    troupe("gfs", "get", "-r", RESULTS + "/" + job, copy.toString());
+    troupe(
+        "gfs", "get", "-r", RESULTS + "/" + (session == null ? job : OF_SESSION), copy.toString());
     return copy;
   }
 
   @Override
   public void clear(boolean failed) throws IOException, InterruptedException {
+    if (session != null) {
+      session.end();
+      session = null;
+    }
     Folders.delete(copy);
     if (!failed) {
       troupe("gfs", "rm", "-r", "--for-good", RESULTS);

@@ -82,8 +82,7 @@ public final class DrawnBench {
 
   private Contender start(JobSystem system, Path folder) throws IOException, InterruptedException {
     if (system instanceof TroupeJobs troupe) {
-      return new ClusterContender(
-          troupe.start(folder), troupe.tuning().parameters(), plan.inputs());
+      return new ClusterContender(troupe.start(folder), troupe, plan.inputs());
     }
     PeerJobs peer = (PeerJobs) system;
     boolean isSpark = peer.kind() != PeerJobs.Kind.DUCKDB;

@@ -23,6 +23,9 @@ public record TroupeJobs(
   /** The sum and the join as hand-written jobs, which count as a peer of the pipelines. */
   public static final String HAND_WRITTEN = "troupe-jobs";
 
+  /** Drawn pipelines in a session of {@code mr run --watch}, as Spark's are in a session. */
+  public static final String WATCH = "troupe-watch";
+
   /** Another checkout, which counts as a peer too. */
   public static final String BESIDE = "beside";
 
@@ -56,6 +59,15 @@ public record TroupeJobs(
   /** Has the same nodes run the hand-written jobs in place of the pipelines. */
   public TroupeJobs withHandWritten() {
     return new TroupeJobs(HAND_WRITTEN, where, nodes, jar, version, tuning);
+  }
+
+  /** Has such nodes run each drawn pipeline at the saves of its file. */
+  public TroupeJobs watching() {
+    return new TroupeJobs(WATCH, where, nodes, jar, version, tuning);
+  }
+
+  boolean watches() {
+    return label.equals(WATCH);
   }
 
   /** Has another checkout, as it is delivered, run the same programs. */
