@@ -123,6 +123,11 @@ public final class ChainRun implements Steps {
       return Optional.empty();
     }
 
+    /** Whether all workers know {@link PipelineStage#SMALL_UP_TO}; those of release 0.6 do not. */
+    default boolean runsSmallStages() {
+      return true;
+    }
+
     /** Has the chain's classes. */
     JobLoader loader();
   }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
  *
  * @param pipeline the id of that run, which is the name of the chain's folder and no job's id
  * @param name the pipeline's
- * @param number from 1 to {@code count}
+ * @param number from 1 to {@code count}; the last one if the job runs several
  * @param work what the stage does, for people
  */
 @InternalApi
@@ -32,6 +33,12 @@ public record PipelineStage(String pipeline, String name, int number, int count,
    */
   public static final String BLOCKS = "job.stage.blocks";
 
+  /** The parameter of a small stage, with the last stage that its only reduce task runs. */
+  public static final String SMALL_UP_TO = "job.stage.small-up-to";
+
+  /** Ends the work of such a job. */
+  public static final String IN_ONE_TASK = ", in one task";
+
   /** Begins the work of a job that is followed by another one of the same stage. */
   public static final String PREPARES = "keys for the ";
 
@@ -39,11 +46,17 @@ public record PipelineStage(String pipeline, String name, int number, int count,
       Pattern.compile("/\\.mapreduce/(_temporary-[\\w.-]+)/step-\\d+");
 
   private static final Pattern NAME =
-      Pattern.compile("(.*?), stage (\\d{1,9}) of (\\d{1,9}): (.*)", Pattern.DOTALL);
+      Pattern.compile(
+          "(.*?), (?:stage|stages \\d+ to) (\\d{1,9}) of (\\d{1,9}): (.*)", Pattern.DOTALL);
 
   /** Whether the job runs the user's lambdas, although its mapper and reducer are Troupe's. */
   public static boolean is(JobSpec job) {
     return job.parameters().containsKey(NUMBER);
+  }
+
+  /** The number of the stage whose output a job writes. */
+  public static int lastOf(Parameters ofJob) {
+    return (int) ofJob.get(SMALL_UP_TO, ofJob.get(NUMBER, 0));
   }
 
   /** The job with {@link #BLOCKS} if it is a stage, and may have them; else without. */

@@ -227,7 +227,7 @@ class OperatorsTest {
     List<String> lines = new Random(1).longs(20_000).mapToObj(Long::toHexString).toList();
     Files.write(folder.resolve("in"), lines);
     Pipeline sorts = in -> in.lines().sort(ascending(s -> s)).write(TEXT);
-    LocalRunner.run(sorts, List.of(folder + "/in"), folder + "/out", Map.of());
+    LocalRunner.run(sorts, List.of(folder + "/in"), folder + "/out", Map.of("job.reducers", "4"));
     assertThat(Outputs.lines(folder.resolve("out"))).isEqualTo(lines.stream().sorted().toList());
     assertThat(Outputs.of(folder.resolve("out")).values())
         .hasSize(4)

@@ -119,19 +119,25 @@ public final class RandomQuery implements Pipeline {
   /** The seed itself, and parameters that no operator may trip over. */
   public static Map<String, String> parameters(long seed) {
     SplittableRandom random = new SplittableRandom(seed).split();
-    return Map.of(
-        "seed",
-        String.valueOf(seed),
-        "job.join-filter",
-        "always",
-        "job.reducers",
-        String.valueOf(random.nextInt(1, 5)),
-        "job.split-bytes",
-        random.nextBoolean() ? "0" : "3000",
-        "job.skip-bad-records",
-        String.valueOf(random.nextBoolean()),
-        "record.max-bytes",
-        random.nextBoolean() ? "16777216" : "4000");
+    Map<String, String> all =
+        new TreeMap<>(
+            Map.of(
+                "seed",
+                String.valueOf(seed),
+                "job.join-filter",
+                "always",
+                "job.reducers",
+                String.valueOf(random.nextInt(1, 5)),
+                "job.split-bytes",
+                random.nextBoolean() ? "0" : "3000",
+                "job.skip-bad-records",
+                String.valueOf(random.nextBoolean()),
+                "record.max-bytes",
+                random.nextBoolean() ? "16777216" : "4000"));
+    if (seed % 3 == 2) {
+      all.remove("job.reducers"); // its stages are then small
+    }
+    return all;
   }
 
   private static Row row(Random random) {

@@ -87,6 +87,11 @@ public final class CommandEntry {
     return listed;
   }
 
+  /** The registry lists no work before the cluster version 0.7. */
+  boolean isListed() {
+    return listed;
+  }
+
   /** The id for the step with this folder; empty without an entry. */
   Optional<String> stepId(String folder) {
     if (!listed) {

@@ -283,6 +283,11 @@ public record JobSubmission(
     }
 
     @Override
+    public boolean runsSmallStages() {
+      return entry.filter(CommandEntry::isListed).isPresent();
+    }
+
+    @Override
     public JobLoader loader() {
       return loader;
     }

@@ -101,7 +101,8 @@ final class WorkerHost {
                     setup.files(),
                     runner,
                     drivers,
-                    settings.heartbeatInterval()))),
+                    settings.heartbeatInterval(),
+                    node::clusterVersion))),
         MapReduceActors.DRIVERS,
         Props.empty());
     node.announce(MapReduceNode.ROLE);

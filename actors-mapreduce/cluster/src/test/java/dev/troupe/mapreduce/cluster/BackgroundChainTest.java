@@ -241,9 +241,9 @@ class BackgroundChainTest {
 
   @ParameterizedTest
   @CsvSource({"always, 2", "auto, 0"})
-  void aSecondDriverFiltersAJoinIfTheFirstHas(String filter, long dropped) {
+  void aSecondDriverFiltersAJoinAndKeepsItSmallIfTheFirstHas(String filter, long dropped) {
     await(gfs.writeString("/left", "x\na b\ny\n"));
-    Map<String, String> parameters = Map.of("job.join-filter", filter, "job.reducers", "1");
+    Map<String, String> parameters = Map.of("job.join-filter", filter);
 
     JobStatus ended =
         end(jobs.submit(Joined.class, List.of("/left", "/in"), "/" + filter, parameters));

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import java.util.Iterator;
 import java.util.function.Consumer;
@@ -49,7 +50,9 @@ public final class GroupReceiver implements Shuffle.Receiver {
     isEmpty = false;
     SpilledPairs spilled = new SpilledPairs(task);
     merge(pieces, spilled);
-    spilled.passTo(ofSorted);
+    if (!spilled.isEmpty()) {
+      task.count(Counters.SPILLED_BYTES, spilled.passTo(ofSorted));
+    }
   }
 
   private void merge(Iterator<byte[]> pieces, SpilledPairs spilled) {

@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.pipeline.operator;
 
-import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
 import dev.troupe.mapreduce.task.sort.PairSorter;
@@ -20,17 +19,18 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Sorts pairs on the local disk, as the shuffle would have. */
-final class SpilledPairs implements Pairs {
+public final class SpilledPairs implements Pairs {
   private static final int FAN_IN = 32;
 
   private final Task task;
   private final ByteSink key = Task.unboundedSink();
+  private final ByteSink emitted = Task.unboundedSink();
   private SortSettings settings;
 
   /** Null without a pair. */
   private PairSorter sorter;
 
-  SpilledPairs(Task task) {
+  public SpilledPairs(Task task) {
     this.task = task;
   }
 
@@ -40,12 +40,23 @@ final class SpilledPairs implements Pairs {
 
   @Override
   public void add(ByteSink group, ByteSink order, ByteSink value) {
+    add(group.array(), group.length(), order.array(), order.length(), value);
+  }
+
+  /** Takes a pair as {@link Task#emit} does. */
+  public void add(ShuffleKey pair, byte[] value) {
+    emitted.clear();
+    emitted.put(value, 0, value.length);
+    add(pair.group(), pair.group().length, pair.order(), pair.order().length, emitted);
+  }
+
+  private void add(byte[] group, int groupLength, byte[] order, int orderLength, ByteSink value) {
     if (sorter == null) {
       begin();
     }
     key.clear();
-    BytesCodec.escape(group.array(), group.length(), key);
-    key.put(order.array(), 0, order.length());
+    BytesCodec.escape(group, groupLength, key);
+    key.put(order, 0, orderLength);
     sorter.addTo(0, key, value);
   }
 
@@ -60,13 +71,12 @@ final class SpilledPairs implements Pairs {
     }
   }
 
-  /** Shows each group with its values, and deletes them. */
-  void passTo(Shuffle.Receiver receiver) {
+  /** Shows each group with its values, and tells how many bytes have gone through the disk. */
+  public long passTo(Shuffle.Receiver receiver) {
     if (sorter == null) {
-      return;
+      return 0;
     }
     Run run = sorter.finish(settings.folder().resolve("sorted"));
-    task.count(Counters.SPILLED_BYTES, run.length() + sorter.spilledBytes());
     try (MergedSegments sorted = new MergedSegments(List.of(run), settings)) {
       Groups groups = new Groups(sorted);
       while (groups.group != null) {
@@ -77,6 +87,7 @@ final class SpilledPairs implements Pairs {
         }
       }
     }
+    return run.length() + sorter.spilledBytes();
   }
 
   /** The values of the current group. It stands at the value that comes next. */

@@ -204,7 +204,7 @@ public final class ListRun {
 
   /** An attempt begins; one that has failed before it leaves no rows. */
   void begin(Parameters ofStage) {
-    current = results.get(ofStage.get(PipelineStage.NUMBER, 0));
+    current = results.get((long) PipelineStage.lastOf(ofStage));
     ofAttempt.clear();
   }
 

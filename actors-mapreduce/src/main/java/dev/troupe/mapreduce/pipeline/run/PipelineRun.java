@@ -97,24 +97,44 @@ public final class PipelineRun {
 
   private Steps.Step run(String path) throws InterruptedException {
     Steps.Step last = null;
-    for (Stage stage : plan.stages()) {
+    int next = 1;
+    while (next <= plan.stages().size()) {
+      Stage stage = plan.stage(next);
       checkBroadcasts(stage);
       long begun = System.nanoTime();
       Optional<JoinHalves> halves = withFirstHalfDone(stage, path);
-      last = run(halves.map(JoinHalves::second).orElse(stage), path, isSmallSort(stage));
+      Stage small = isSmall(stage, path) ? SmallStageRules.last(plan, stage) : null;
+      Stage first = halves.map(JoinHalves::second).orElse(stage);
+      StageJob job = new StageJob(plan, first, path, done, isSmallSort(stage), small);
+      last = run(job);
       if (lacksItsFile(stage, last)) {
-        last = run(stage, path, true);
+        last = run(job(stage, path, true));
       }
-      done.put(stage.number(), last);
+      Stage end = job.last();
+      done.put(end.number(), last);
       List<Steps.Step> jobs =
           halves.isPresent() ? List.of(done.get(halves.get().gathered()), last) : List.of(last);
-      count(stage, jobs, Duration.ofNanos(System.nanoTime() - begun));
+      count(stage.number(), end.number(), jobs, Duration.ofNanos(System.nanoTime() - begun));
       deleteUnneeded(stage, halves);
-      if (stage.end() instanceof Destination.Result result && result.name() != null) {
+      if (end.end() instanceof Destination.Result result && result.name() != null) {
         chain.keepAs(result.name(), last);
       }
+      next = end.number() + 1;
     }
     return chain.summarized(last, plan.name(), summary);
+  }
+
+  /** The input's size and the cluster version may have changed since an earlier driver's run. */
+  private boolean isSmall(Stage stage, String path) {
+    return SmallStageRules.mayBeSmall(stage, chain.parameters())
+        && chain
+            .nextStepOfEarlierRun()
+            .map(step -> step.name().endsWith(PipelineStage.IN_ONE_TASK))
+            .orElseGet(
+                () ->
+                    chain.backend().runsSmallStages()
+                        && SmallStageRules.isSmall(
+                            stage, feed -> bytesOf(feed, job(stage, path, false))));
   }
 
   /** Empty if the stage is to run whole. */
@@ -137,7 +157,7 @@ public final class PipelineRun {
     if (!pays) {
       return Optional.empty();
     }
-    done.put(join.gathered(), chain.runWith(first, inputs(first.stage()), parameters(first)));
+    done.put(join.gathered(), run(first));
     return Optional.of(join);
   }
 
@@ -151,13 +171,12 @@ public final class PipelineRun {
     return chain.backend().bytesToRead(MapperInputs.of(spec).get(position));
   }
 
-  private Steps.Step run(Stage stage, String path, boolean single) throws InterruptedException {
-    StageJob job = job(stage, path, single);
-    return chain.runWith(job, inputs(stage), parameters(job));
+  private Steps.Step run(StageJob job) throws InterruptedException {
+    return chain.runWith(job, inputs(job.stage()), parameters(job));
   }
 
   private StageJob job(Stage stage, String path, boolean single) {
-    return new StageJob(plan, stage, path, done, single);
+    return new StageJob(plan, stage, path, done, single, null);
   }
 
   private Map<String, String> parameters(StageJob job) {
@@ -165,8 +184,8 @@ public final class PipelineRun {
     Map<String, String> parameters = job.inherited(chain.parameters(), chain.backend().output());
     parameters.putAll(ofAllStages);
     ListRun lists = ListRun.of(chain.parameters());
-    if (lists != null && stage.end() instanceof Destination.Result) {
-      lists.replaceMissingFormat(stage.number(), parameters);
+    if (lists != null && job.last().end() instanceof Destination.Result) {
+      lists.replaceMissingFormat(job.last().number(), parameters);
     }
     List<String> inputs = inputs(stage);
     for (int i = 0; i < inputs.size(); i++) {
@@ -261,20 +280,21 @@ public final class PipelineRun {
 
   /**
    * The engine's records are blocks and partial states here, so its counts of them are left out.
+   * The time of stages that have shared a task counts for the last of them.
    */
-  private void count(Stage stage, List<Steps.Step> jobs, Duration here) {
-    String number =
-        String.format(
-            Locale.ROOT,
-            "%" + String.valueOf(plan.stages().size()).length() + "s",
-            String.valueOf(stage.number()));
+  private void count(int first, int last, List<Steps.Step> jobs, Duration here) {
     long millis = 0;
     for (Steps.Step step : jobs) {
       step.counters()
           .forEach(
               (name, value) -> {
                 if (name.equals(StageJob.ROWS_IN) || name.equals(StageJob.ROWS_OUT)) {
-                  summary.merge("stage " + number + " " + name, value, Long::sum);
+                  int stage = name.equals(StageJob.ROWS_IN) ? first : last;
+                  summary.merge(counter(stage, name), value, Long::sum);
+                } else if (name.matches(StageJob.ROWS_INTO + "\\d{1,9}")) {
+                  int stage = Integer.parseInt(name.substring(StageJob.ROWS_INTO.length()));
+                  summary.put(counter(stage - 1, StageJob.ROWS_OUT), value);
+                  summary.put(counter(stage, StageJob.ROWS_IN), value);
                 } else if (!name.matches("(map|combine|reduce) (in|out)put .*")) {
                   summary.merge(name, value, Long::sum);
                 }
@@ -283,7 +303,13 @@ public final class PipelineRun {
       millis += job.endedMillis() - job.acceptedMillis();
     }
     // A stage that an earlier driver has run takes no time now.
-    summary.put("stage " + number + " milliseconds", Math.max(here.toMillis(), millis));
+    summary.put(counter(last, "milliseconds"), Math.max(here.toMillis(), millis));
+  }
+
+  /** Pads the number, so that the names sort by it. */
+  private String counter(int stage, String name) {
+    int digits = String.valueOf(plan.stages().size()).length();
+    return String.format(Locale.ROOT, "stage %" + digits + "s %s", String.valueOf(stage), name);
   }
 
   private void deleteUnneeded(Stage ended, Optional<JoinHalves> halves)

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
 import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Site;
+import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.type.TypeArguments;
@@ -54,7 +55,8 @@ public final class StageClasses {
       Parameters parameters = new Parameters(job.parameters());
       byte[] plan = Files.readAllBytes(SideFiles.find(parameters, StageJob.PLAN_FILE));
       ClassLoader loader = Thread.currentThread().getContextClassLoader();
-      return Optional.of(Plan.of(plan, loader).stage(parameters).end().site());
+      return Optional.of(
+          Plan.of(plan, loader).stage(PipelineStage.lastOf(parameters)).end().site());
     } catch (IOException | RuntimeException mustNotHideTheFault) {
       return Optional.empty();
     }

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Describes a stage as an ordinary job.
@@ -49,9 +50,10 @@ import java.util.function.BiConsumer;
  * @param path of the serialized plan
  * @param done the earlier stages, by their numbers
  * @param single whether it gets one reduce task, though its plan asks for ranges or for none
+ * @param small the last stage that this task runs if the stage is small; else null
  */
 public record StageJob(
-    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single)
+    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single, Stage small)
     implements Job {
 
   /** The counter of the rows that a stage has read. */
@@ -59,6 +61,9 @@ public record StageJob(
 
   /** The counter of the rows that it has passed on. */
   public static final String ROWS_OUT = "rows out";
+
+  /** With a stage's number: the rows that it has got from the stage before it in the same task. */
+  static final String ROWS_INTO = "rows into stage ";
 
   static final String PLAN_FILE = "troupe-pipeline-plan";
   static final String BROADCAST_FILE = "troupe-broadcast-";
@@ -124,7 +129,7 @@ public record StageJob(
     long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
     all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
     all.put(BroadcastJoin.LIMIT, String.valueOf(Task.quarterOfHeap(given)));
-    if (!(stage.end() instanceof Destination.Result)) {
+    if (!(last().end() instanceof Destination.Result)) {
       all.keySet().removeIf(name -> name.startsWith("output."));
       all.put("output.compression", "none");
     }
@@ -139,12 +144,28 @@ public record StageJob(
           REDUCERS, String.valueOf(2 + (given.get(REDUCERS, USUAL_REDUCERS) - 1) / USUAL_REDUCERS));
     }
     all.putAll(JoinHalves.parametersOf(stage));
+    if (small != null) {
+      all.put(PipelineStage.SMALL_UP_TO, String.valueOf(small.number()));
+    }
     return all;
+  }
+
+  /** The stage whose output the job writes. */
+  Stage last() {
+    return small == null ? stage : small;
+  }
+
+  private String work() {
+    return small == null
+        ? stage.describe()
+        : plan.stages().subList(stage.number() - 1, small.number()).stream()
+            .map(Stage::describe)
+            .collect(Collectors.joining(", ", "", PipelineStage.IN_ONE_TASK));
   }
 
   /** Null in a stage that only maps. */
   private Shuffle.Partitioning partitioning() {
-    if (single) {
+    if (single || small != null) {
       return Shuffle.Partitioning.SINGLE;
     }
     return stage.shuffle() == null ? null : stage.shuffle().partitioning();
@@ -153,9 +174,9 @@ public record StageJob(
   @Override
   public void define(JobBuilder job) {
     int count = plan.stages().size();
-    job.name(
-            "%s, stage %s of %s: %s"
-                .formatted(plan.name(), stage.number(), count, stage.describe()))
+    int last = last().number();
+    String stages = last == stage.number() ? "stage" : "stages " + stage.number() + " to";
+    job.name("%s, %s %s of %s: %s".formatted(plan.name(), stages, last, count, work()))
         .parameter(PipelineStage.NUMBER, String.valueOf(stage.number()))
         .sideFile(PLAN_FILE, path);
     for (BroadcastJoin join : stage.broadcasts()) {
@@ -167,7 +188,7 @@ public record StageJob(
     for (int i = 0; i < stage.feeds().size(); i++) {
       defineFeed(i, stage.feeds().get(i), job);
     }
-    if (stage.end() instanceof Destination.Result result) {
+    if (last().end() instanceof Destination.Result result) {
       writeResult(result, job);
     } else {
       job.output(OutputKind.PAIRS);

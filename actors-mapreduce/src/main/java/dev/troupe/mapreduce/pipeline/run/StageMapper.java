@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.pipeline.operator.Shuffle;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
 import dev.troupe.mapreduce.pipeline.plan.Destination;
 import dev.troupe.mapreduce.pipeline.plan.Flow;
+import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Node;
 import dev.troupe.mapreduce.pipeline.plan.Stage;
 import dev.troupe.mapreduce.task.AttemptScoped;
@@ -56,7 +57,7 @@ final class StageMapper<K1, V1, K2, V2> implements WholeTaskMapper<K1, V1, K2, V
   @SuppressWarnings("unchecked") // The job's types follow the plan.
   public void begin(Context<K2, V2> context) {
     task = new StageTask((Context<Object, Object>) context, null);
-    Stage stage = task.stage(loader, id);
+    Stage stage = JoinHalves.ofJob(task.plan(loader, id, task.firstStage()), task.parameters());
     Stage.Feed feed = stage.feeds().get((int) task.parameters().get(StageJob.FEED, 0));
     onlyMaps = stage.shuffle() == null;
     writesResult = stage.end() instanceof Destination.Result;

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.pipeline.join.KeyGathering;
 import dev.troupe.mapreduce.pipeline.operator.ShuffleKey;
+import dev.troupe.mapreduce.pipeline.operator.SpilledPairs;
 import dev.troupe.mapreduce.pipeline.operator.Task;
 import dev.troupe.mapreduce.pipeline.plan.JoinHalves;
 import dev.troupe.mapreduce.pipeline.plan.Plan;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A map or reduce task, as the operators see it.
@@ -35,13 +37,17 @@ import java.util.function.Function;
  * @param scratch null in a map task
  * @param emitsToFile false if its pairs go to a shuffle
  * @param lists null unless the run is on lists
+ * @param toNext takes its pairs if the same task runs the next stage; else null
+ * @param isLater whether its pairs come from the same task, and not from the job's shuffle
  */
 record StageTask(
     Context<Object, Object> context,
     Path scratch,
     boolean emitsToFile,
     boolean rowIsValue,
-    ListRun lists)
+    ListRun lists,
+    SpilledPairs toNext,
+    boolean isLater)
     implements Task {
   /** With more, the arrays of a table could outgrow their index. */
   private static final long MOST_MEMORY = 4L << 30;
@@ -52,10 +58,29 @@ record StageTask(
         scratch,
         scratch != null || context.parameters().asMap().containsKey(SplitPlan.FIXED),
         StageClasses.writesRowAsValue(context.parameters()),
-        ListRun.of(context.parameters()));
+        ListRun.of(context.parameters()),
+        null,
+        false);
     if (lists != null) {
       lists.begin(context.parameters());
     }
+  }
+
+  /** The same reduce task, as one of its stages sees it. */
+  StageTask ofStage(int number) {
+    boolean isLast = number == PipelineStage.lastOf(parameters());
+    return new StageTask(
+        context,
+        scratch,
+        emitsToFile,
+        rowIsValue,
+        lists,
+        isLast ? null : new SpilledPairs(this),
+        number > firstStage());
+  }
+
+  int firstStage() {
+    return (int) parameters().get(PipelineStage.NUMBER, 0);
   }
 
   /** Comes after the task's last row. */
@@ -70,14 +95,12 @@ record StageTask(
     context.emit(Optional.empty(), ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
   }
 
-  /** Reads the task's stage. Each task gets functions of its own, as they may hold state. */
-  Stage stage(ClassLoader loader, TaskId id) {
-    // An only reduce task sees all rows in their order.
-    boolean checks =
-        (scratch == null || parameters().get(StageJob.REDUCERS, StageJob.USUAL_REDUCERS) > 1)
-            && !TaskState.isWaived(parameters());
+  /** Reads the plan for a stage. Each gets functions of its own, as they may hold state. */
+  Plan plan(ClassLoader loader, TaskId id, int stage) {
     try {
       byte[] bytes = Files.readAllBytes(SideFiles.find(parameters(), StageJob.PLAN_FILE));
+      boolean checks =
+          !TaskState.isWaived(parameters()) && isDivided(() -> Plan.of(bytes, loader).stage(stage));
       Function<List<Site>, Plan> reader =
           watched ->
               Plan.of(
@@ -85,29 +108,43 @@ record StageTask(
                   loader,
                   own ->
                       checks ? PurityCheck.around(own, watched.contains(own.site()), loader) : own,
-                  numberInRun(id));
+                  numberInRun(id, stage));
       Plan plan = reader.apply(List.of());
       if (checks && !plan.watched().isEmpty()) {
         List<Site> watched = plan.watched();
         plan = null; // the heap may not hold its values twice
         plan = reader.apply(watched);
       }
-      return JoinHalves.ofJob(plan, parameters());
+      return plan;
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
   }
 
+  /**
+   * An only reduce task sees all rows in their order. A small stage counts as divided all the same,
+   * so that a function is refused before its input has grown.
+   */
+  private boolean isDivided(Supplier<Stage> stage) {
+    return scratch == null
+        || parameters().get(StageJob.REDUCERS, StageJob.USUAL_REDUCERS) > 1
+        || (parameters().asMap().containsKey(PipelineStage.SMALL_UP_TO)
+            && SmallStageRules.divides(stage.get()));
+  }
+
   /** No other task of the run has this number, and each attempt of this one has it. */
-  private long numberInRun(TaskId id) {
-    long job =
-        2 * parameters().get(PipelineStage.NUMBER, 0) + (JoinHalves.isFirst(parameters()) ? 1 : 0);
+  private long numberInRun(TaskId id, int stage) {
+    long job = 2L * stage + (JoinHalves.isFirst(parameters()) ? 1 : 0);
     return ((2 * job + (scratch == null ? 0 : 1)) << Integer.SIZE) + id.number();
   }
 
   @Override
   public void emit(ShuffleKey key, byte[] value) {
-    context.emit(emitsToFile ? Optional.of(key) : key, value);
+    if (toNext != null) {
+      toNext.add(key, value);
+    } else {
+      context.emit(emitsToFile ? Optional.of(key) : key, value);
+    }
   }
 
   @Override
@@ -117,7 +154,8 @@ record StageTask(
 
   @Override
   public boolean receivesBlocks() {
-    return parameters().asMap().containsKey(PipelineStage.BLOCKS)
+    return !isLater
+        && parameters().asMap().containsKey(PipelineStage.BLOCKS)
         && InputParameters.maxRecord(parameters()) >= KeyGathering.LEAST_PIECE;
   }
 

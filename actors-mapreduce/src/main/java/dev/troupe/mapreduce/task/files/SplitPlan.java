@@ -82,9 +82,9 @@ public final class SplitPlan {
     long small = files.stream().filter(this::isSmall).count();
     int least =
         byFolder && job.parameters().containsKey(LoggedInput.ONLY_FILES) ? LEAST_REWRITTEN : 1;
-    // Rounds through the coordinator would take longer than what an earlier stage has left.
+    // Rounds through the coordinator would take longer than the work on so few bytes.
     boolean isSmallStage =
-        job.input() == InputKind.PAIRS
+        (job.input() == InputKind.PAIRS || job.parameters().containsKey(PipelineStage.SMALL_UP_TO))
             && job.parameters().containsKey(PipelineStage.BLOCKS)
             && files.stream().mapToLong(Entry::length).sum() <= LEAST_SPLIT / 4;
     filesPerTask =

@@ -354,7 +354,17 @@ class PageInBrowserTest {
     String job = CommonestWords.class.getName();
     browser.focus("/failed-in");
     new Commands(folder)
-        .run(ExitCode.OK, "mr", "run", "--jar", jar(), "--job", job, "/words", "/top");
+        .run(
+            ExitCode.OK,
+            "mr",
+            "run",
+            "--jar",
+            jar(),
+            "--job",
+            job,
+            "-Djob.reducers=4",
+            "/words",
+            "/top");
     browser.awaitText("CommonestWords: /words → /top", "Step 1 · Step 2");
     assertThat(browser.count("tbody tr")).as("two jobs and the pipeline").isEqualTo(3);
     assertThat(browser.focused()).isEqualTo("/failed-in");

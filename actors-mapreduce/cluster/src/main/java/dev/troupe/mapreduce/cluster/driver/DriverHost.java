@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -39,7 +40,8 @@ public final class DriverHost extends AbstractBehavior<DriverHost.Command> {
       JobFiles files,
       TaskRunner runner,
       Path folder,
-      Duration heartbeat) {}
+      Duration heartbeat,
+      IntSupplier clusterVersion) {}
 
   private record Attempt(String chain, int number) {}
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 interface DriverNode {
 
   /** The chain, with the names of its jars among the task's side files. */
-  record Work(Drive order, List<String> jars) {}
+  record Work(Drive order, List<String> jars, int clusterVersion) {}
 
   CompletionStage<Work> work();
 

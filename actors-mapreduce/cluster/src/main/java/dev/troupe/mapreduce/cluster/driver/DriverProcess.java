@@ -177,7 +177,8 @@ final class DriverProcess implements DriverNode {
 
   @Override
   public CompletionStage<Work> work() {
-    return CompletableFuture.completedFuture(new Work(order, jars));
+    return CompletableFuture.completedFuture(
+        new Work(order, jars, setup.clusterVersion().getAsInt()));
   }
 
   @Override

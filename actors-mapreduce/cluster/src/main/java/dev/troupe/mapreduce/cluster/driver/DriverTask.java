@@ -109,7 +109,7 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
             : JobLoader.of(work.jars().stream().map(shared::resolve).toList())) {
       Chain chain =
           loader.chain(name).orElseThrow(() -> new InvalidJobException(name + " is no chain"));
-      return DriverCall.end(new Replay(work.order(), node, files, loader).toEnd(chain));
+      return DriverCall.end(new Replay(work, node, files, loader).toEnd(chain));
     } catch (RuntimeException | InterruptedException | LinkageError | AssertionError e) {
       String why = explained(e instanceof CompletionException ? e.getCause() : e);
       return DriverCall.because(

@@ -44,6 +44,7 @@ import java.util.function.Supplier;
 final class Replay implements ChainRun.Backend {
 
   private final Drive order;
+  private final int clusterVersion;
   private final DriverNode node;
   private final JobFiles files;
   private final JobLoader loader;
@@ -57,8 +58,9 @@ final class Replay implements ChainRun.Backend {
   private int step;
   private int listings;
 
-  Replay(Drive order, DriverNode node, JobFiles files, JobLoader loader) {
-    this.order = order;
+  Replay(DriverNode.Work work, DriverNode node, JobFiles files, JobLoader loader) {
+    this.order = work.order();
+    this.clusterVersion = work.clusterVersion();
     this.node = node;
     this.files = files;
     this.loader = loader;
@@ -234,6 +236,11 @@ final class Replay implements ChainRun.Backend {
     return number > order.steps()
         ? Optional.empty()
         : Optional.of(await(node.whenEnded(ChainJob.stepId(order.job(), number))));
+  }
+
+  @Override
+  public boolean runsSmallStages() {
+    return clusterVersion >= 7;
   }
 
   @Override
