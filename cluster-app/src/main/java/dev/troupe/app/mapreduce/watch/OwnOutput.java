@@ -137,7 +137,7 @@ public final class OwnOutput {
     public List<?> look() {
       found.clear();
       found.addAll(contentOf(path));
-      return found;
+      return List.of(found, GfsConnection.await(files.version(path)));
     }
 
     private List<Object> contentOf(String folder) {
