@@ -6,22 +6,30 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.decimal.Decimals;
 import dev.troupe.mapreduce.task.packing.CsvForm;
+import dev.troupe.mapreduce.task.table.AsciiForms;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.PlainText;
 import dev.troupe.mapreduce.task.table.RowWriter;
+import dev.troupe.mapreduce.task.type.ByteSink;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
-import java.time.temporal.Temporal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Writes JSON Lines, or CSV with a header (RFC 4180, with LF as the line end). */
 final class TextRowWriter implements RowWriter {
+  private static final int BLOCK = 16 << 10;
+  private static final String LINE_ENDS = "\u0085\u2028\u2029";
+  private static final byte[] NULL = "null".getBytes(UTF_8);
+
+  /** The bytes that may need quotes or an escape, and the one that half a character becomes. */
+  private static final boolean[] UNUSUAL_IN_CSV = marked("\",;|\t\r\n?");
+
+  private static final boolean[] UNUSUAL_IN_JSON = marked("\"\\?");
+
   private final boolean csv;
   private final String separator;
   private final boolean decimalComma;
@@ -30,9 +38,12 @@ final class TextRowWriter implements RowWriter {
   private final boolean hasUsualForm;
 
   private final List<UnaryOperator<Object>> scales;
-  private final List<String> labels;
-  private final Writer out;
-  private final StringBuilder line = new StringBuilder();
+
+  /** What stands before each value. */
+  private final byte[][] labels;
+
+  private final OutputStream out;
+  private final ByteSink lines = new ByteSink(Integer.MAX_VALUE - 8);
 
   TextRowWriter(OutputKind kind, List<Column> columns, Parameters parameters, OutputStream bytes)
       throws IOException {
@@ -43,47 +54,113 @@ final class TextRowWriter implements RowWriter {
     hasUsualForm = !decimalComma && ",;|\t".contains(separator);
     scales = columns.stream().map(Decimals::shown).toList();
     csv = kind == OutputKind.CSV;
-    labels = names.stream().map(name -> PlainText.json(name) + ":").toList();
-    out = new OutputStreamWriter(bytes, UTF_8.newEncoder());
+    labels = new byte[names.size()][];
+    Arrays.setAll(labels, i -> label(i, names.get(i)).getBytes(UTF_8));
+    out = bytes;
     if (csv) {
       write(names.toArray());
     }
   }
 
+  private static boolean[] marked(String characters) {
+    boolean[] table = new boolean[256];
+    Arrays.fill(table, 0, ' ', true);
+    characters.chars().forEach(c -> table[c] = true);
+    return table;
+  }
+
+  private String label(int column, String name) {
+    if (csv) {
+      return column == 0 ? "" : separator;
+    }
+    return (column == 0 ? "{" : ",") + PlainText.json(name) + ":";
+  }
+
   @Override
   public void write(Object[] row) throws IOException {
-    line.setLength(0);
     for (int i = 0; i < row.length; i++) {
+      lines.put(labels[i], 0, labels[i].length);
       Object value = scales.get(i).apply(row[i]);
-      if (csv) {
-        addField(value, line.append(i == 0 ? "" : separator));
-      } else {
-        PlainText.json(value, line.append(i == 0 ? '{' : ',').append(labels.get(i)));
+      if (!(csv ? addsUsualField(value) : addsUsualJson(value))) {
+        add(csv ? field(value) : PlainText.json(value));
       }
     }
-    try {
-      out.append(line.append(csv ? "\n" : "}\n"));
-    } catch (CharacterCodingException e) {
-      throw BadValue.of(line, "has half a character");
+    if (!csv) {
+      lines.put('}');
+    }
+    lines.put('\n');
+    if (lines.length() >= BLOCK) {
+      flush();
     }
   }
 
-  private void addField(Object value, StringBuilder to) {
+  private void flush() throws IOException {
+    out.write(lines.array(), 0, lines.length());
+    lines.clear();
+  }
+
+  private boolean addsUsualField(Object value) {
+    if (value == null || !hasUsualForm) {
+      return value == null;
+    } else if (value instanceof String text) {
+      return !text.isEmpty() && isPlainAtEnds(text) && addsPlain(text, UNUSUAL_IN_CSV);
+    }
+    return AsciiForms.writeNumber(value, lines) || AsciiForms.writeTime(value, lines);
+  }
+
+  private static boolean isPlainAtEnds(String text) {
+    char last = text.charAt(text.length() - 1);
+    return text.charAt(0) > '#' && last > ' ' && LINE_ENDS.indexOf(last) < 0;
+  }
+
+  private boolean addsUsualJson(Object value) {
     if (value == null) {
-      return;
+      lines.put(NULL, 0, NULL.length);
+      return true;
+    } else if (value instanceof Number) {
+      return AsciiForms.writeNumber(value, lines);
     }
+    int before = lines.length();
+    lines.put('"');
+    if (value instanceof String text
+        ? addsPlain(text, UNUSUAL_IN_JSON)
+        : AsciiForms.writeTime(value, lines)) {
+      lines.put('"');
+      return true;
+    }
+    lines.cutTo(before);
+    return false;
+  }
+
+  private boolean addsPlain(String text, boolean[] unusual) {
+    byte[] bytes = text.getBytes(UTF_8);
+    for (byte one : bytes) {
+      if (unusual[one & 0xff]) {
+        return false;
+      }
+    }
+    lines.put(bytes, 0, bytes.length);
+    return true;
+  }
+
+  private void add(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))
+          && Character.isBmpCodePoint(text.codePointAt(i++))) {
+        throw BadValue.of(text, "has half a character");
+      }
+    }
+    byte[] bytes = text.getBytes(UTF_8);
+    lines.put(bytes, 0, bytes.length);
+  }
+
+  private String field(Object value) {
     boolean number = value instanceof Number;
-    if (hasUsualForm && (number || value instanceof Temporal)) {
-      PlainText.add(value, to);
-      return;
-    }
     String text =
         number && decimalComma ? PlainText.of(value).replace('.', ',') : PlainText.of(value);
-    if (text.indexOf(separator.charAt(0)) >= 0 || (!number && needsQuotes(text))) {
-      to.append('"').append(text.replace("\"", "\"\"")).append('"');
-    } else {
-      to.append(text);
-    }
+    return text.indexOf(separator.charAt(0)) >= 0 || (!number && needsQuotes(text))
+        ? '"' + text.replace("\"", "\"\"") + '"'
+        : text;
   }
 
   /** Also for the other usual separators, from which readers guess the file's own. */
@@ -95,7 +172,7 @@ final class TextRowWriter implements RowWriter {
         return true;
       }
     }
-    end -= end > 0 && "\u0085\u2028\u2029".indexOf(text.charAt(end - 1)) >= 0 ? 1 : 0;
+    end -= end > 0 && LINE_ENDS.indexOf(text.charAt(end - 1)) >= 0 ? 1 : 0;
     return end == 0
         || text.charAt(0) == '#'
         || isSpace(text.charAt(0))
@@ -108,6 +185,8 @@ final class TextRowWriter implements RowWriter {
 
   @Override
   public void close() throws IOException {
-    out.close();
+    try (out) {
+      flush();
+    }
   }
 }

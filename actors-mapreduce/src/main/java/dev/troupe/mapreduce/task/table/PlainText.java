@@ -1,13 +1,12 @@
 package dev.troupe.mapreduce.task.table;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.troupe.mapreduce.task.type.ByteSink;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
 import java.util.Base64;
 import java.util.List;
@@ -17,9 +16,6 @@ import java.util.Map;
 public final class PlainText {
   /** A number with a larger exponent keeps it in its text. */
   static final int MOST_ZEROS = 400;
-
-  /** In seconds; so far from 1970 an instant surely has a date. */
-  private static final long CENTURIES = 50_000_000_000L;
 
   /** A value that is written in JSON already. */
   record Json(String text) {}
@@ -37,55 +33,23 @@ public final class PlainText {
       return NumberOutput.toString(number.doubleValue(), true);
     } else if (value instanceof Float number) {
       return NumberOutput.toString(number.floatValue(), true);
-    } else if (value instanceof LocalDateTime || value instanceof LocalTime) {
-      return add(value, new StringBuilder()).toString();
+    } else if (value instanceof Temporal time) {
+      return ofTime(time);
     } else if (value instanceof byte[] bytes) {
       return Base64.getEncoder().encodeToString(bytes);
     }
     return value instanceof List || value instanceof Map ? json(value) : String.valueOf(value);
   }
 
-  /** Adds what {@link #of} gives. */
-  public static StringBuilder add(Object value, StringBuilder out) {
-    if (value instanceof Long || value instanceof Integer) {
-      return out.append(((Number) value).longValue());
-    } else if (value instanceof LocalDate date) {
-      return addDate(date, out);
-    } else if (value instanceof LocalDateTime time) {
-      return addTime(time.toLocalTime(), 1, addDate(time.toLocalDate(), out).append('T'));
-    } else if (value instanceof LocalTime time) {
-      return addTime(time, 1, out);
-    } else if (value instanceof Instant time && Math.abs(time.getEpochSecond()) < CENTURIES) {
-      LocalDateTime utc =
-          LocalDateTime.ofEpochSecond(time.getEpochSecond(), time.getNano(), ZoneOffset.UTC);
-      return addTime(utc.toLocalTime(), 3, addDate(utc.toLocalDate(), out).append('T')).append('Z');
+  /** The JDK's formatters take several times as long, and leave out seconds that are 0. */
+  private static String ofTime(Temporal time) {
+    ByteSink out = new ByteSink(AsciiForms.MAX_BYTES);
+    if (AsciiForms.writeTime(time, out)) {
+      return new String(out.array(), 0, out.length(), US_ASCII);
     }
-    return out.append(of(value));
-  }
-
-  /** The JDK's formatters take several times as long. */
-  private static StringBuilder addDate(LocalDate date, StringBuilder out) {
-    if (date.getYear() < 0 || date.getYear() > 9999) {
-      return out.append(date);
-    }
-    addTwo(date.getYear() % 100, addTwo(date.getYear() / 100, out)).append('-');
-    return addTwo(date.getDayOfMonth(), addTwo(date.getMonthValue(), out).append('-'));
-  }
-
-  /** Its fraction has as few groups of so many digits as it needs. */
-  private static StringBuilder addTime(LocalTime time, int group, StringBuilder out) {
-    addTwo(time.getMinute(), addTwo(time.getHour(), out).append(':')).append(':');
-    addTwo(time.getSecond(), out);
-    int left = time.getNano();
-    for (int unit = 100_000_000, digits = 0; left > 0 || digits % group > 0; unit /= 10) {
-      out.append(digits++ == 0 ? "." : "").append((char) ('0' + left / unit));
-      left %= unit;
-    }
-    return out;
-  }
-
-  private static StringBuilder addTwo(int digits, StringBuilder out) {
-    return out.append((char) ('0' + digits / 10)).append((char) ('0' + digits % 10));
+    return time instanceof LocalDateTime far
+        ? far.toLocalDate() + "T" + ofTime(far.toLocalTime())
+        : time.toString();
   }
 
   public static String json(Object value) {
@@ -94,12 +58,10 @@ public final class PlainText {
     return out.toString();
   }
 
-  public static void json(Object value, StringBuilder out) {
+  private static void json(Object value, StringBuilder out) {
     String comma = "";
     if (value == null || value instanceof Number || value instanceof Boolean) {
-      add(value, out);
-    } else if (value instanceof Temporal) {
-      add(value, out.append('"')).append('"');
+      out.append(of(value));
     } else if (value instanceof String text && isPlainInJson(text)) {
       out.append('"').append(text).append('"');
     } else if (value instanceof Json written) {

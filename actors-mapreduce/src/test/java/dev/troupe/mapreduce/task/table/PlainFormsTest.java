@@ -1,9 +1,12 @@
 package dev.troupe.mapreduce.task.table;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.type.ByteSink;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -91,6 +94,35 @@ class PlainFormsTest {
         assertThat(PlainText.of(value))
             .isEqualTo(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(value));
       }
+    }
+  }
+
+  @Test
+  void numbersAndTimesAsBytesAreThoseOfTheJdk() {
+    Random random = new Random(3);
+    for (int i = 0; i < DRAWS; i++) {
+      long whole = random.nextLong() >> random.nextInt(Long.SIZE);
+      BigDecimal decimal = BigDecimal.valueOf(whole / 10, random.nextInt(19));
+      int unit = (int) Math.pow(10, random.nextInt(10));
+      Instant instant =
+          Instant.ofEpochSecond(
+              whole % 49_000_000_000L, random.nextInt(1_000_000_000) / unit * unit);
+      LocalDateTime local = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+      ByteSink out = new ByteSink(4 * AsciiForms.MAX_BYTES);
+
+      assertThat(
+              AsciiForms.writeNumber(whole, out)
+                  && AsciiForms.writeNumber(decimal, out)
+                  && AsciiForms.writeTime(instant, out)
+                  && AsciiForms.writeTime(local, out))
+          .isTrue();
+      assertThat(out.toBytes())
+          .asString(US_ASCII)
+          .isEqualTo(
+              whole
+                  + decimal.toPlainString()
+                  + instant
+                  + DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(local));
     }
   }
 
