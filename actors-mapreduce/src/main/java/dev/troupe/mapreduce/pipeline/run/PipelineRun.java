@@ -27,6 +27,7 @@ import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.mapreduce.task.files.ListingRules;
 import java.lang.invoke.SerializedLambda;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class PipelineRun {
   private final ChainRun chain;
   private final Map<String, String> ofAllStages;
   private final Map<Integer, Steps.Step> done = new TreeMap<>();
+  private final IdentityHashMap<Stage.Feed, Long> sizes = new IdentityHashMap<>();
   private final SortedMap<String, Long> summary = new TreeMap<>();
 
   private PipelineRun(Plan plan, ChainRun chain, Map<String, String> ofAllStages) {
@@ -105,7 +107,8 @@ public final class PipelineRun {
       Optional<JoinHalves> halves = withFirstHalfDone(stage, path);
       Stage small = isSmall(stage, path) ? SmallStageRules.last(plan, stage) : null;
       Stage first = halves.map(JoinHalves::second).orElse(stage);
-      StageJob job = new StageJob(plan, first, path, done, isSmallSort(stage), small);
+      StageJob job =
+          new StageJob(plan, first, path, done, isSmallSort(stage), small, reducers(stage, path));
       last = run(job);
       if (lacksItsFile(stage, last)) {
         last = run(job(stage, path, true));
@@ -135,6 +138,21 @@ public final class PipelineRun {
                     chain.backend().runsSmallStages()
                         && SmallStageRules.isSmall(
                             stage, feed -> bytesOf(feed, job(stage, path, false))));
+  }
+
+  private int reducers(Stage stage, String path) {
+    if (!LargeStageRules.mayGrow(stage, chain.parameters())) {
+      return StageJob.USUAL_REDUCERS;
+    }
+    Optional<JobStatus> earlier = chain.nextStepOfEarlierRun();
+    if (earlier.isPresent()) {
+      return LargeStageRules.reducersOfJob(earlier.get().name());
+    }
+    // A driver of release 0.6 could not go on with such a stage.
+    return chain.backend().runsSmallStages()
+        ? LargeStageRules.reducers(
+            stage.feeds().stream().mapToLong(feed -> bytesOf(feed, job(stage, path, false))).sum())
+        : StageJob.USUAL_REDUCERS;
   }
 
   /** Empty if the stage is to run whole. */
@@ -168,7 +186,8 @@ public final class PipelineRun {
     JobSpec spec =
         JobBuilder.describe(job, inputs(job.stage()), "/out", parameters(job), Optional.empty());
     int position = job.stage().feeds().indexOf(feed);
-    return chain.backend().bytesToRead(MapperInputs.of(spec).get(position));
+    return sizes.computeIfAbsent(
+        feed, unknown -> chain.backend().bytesToRead(MapperInputs.of(spec).get(position)));
   }
 
   private Steps.Step run(StageJob job) throws InterruptedException {
@@ -176,7 +195,7 @@ public final class PipelineRun {
   }
 
   private StageJob job(Stage stage, String path, boolean single) {
-    return new StageJob(plan, stage, path, done, single, null);
+    return new StageJob(plan, stage, path, done, single, null, StageJob.USUAL_REDUCERS);
   }
 
   private Map<String, String> parameters(StageJob job) {

@@ -51,9 +51,16 @@ import java.util.stream.Collectors;
  * @param done the earlier stages, by their numbers
  * @param single whether it gets one reduce task, though its plan asks for ranges or for none
  * @param small the last stage that this task runs if the stage is small; else null
+ * @param reducers as {@link LargeStageRules} have chosen them
  */
 public record StageJob(
-    Plan plan, Stage stage, String path, Map<Integer, Steps.Step> done, boolean single, Stage small)
+    Plan plan,
+    Stage stage,
+    String path,
+    Map<Integer, Steps.Step> done,
+    boolean single,
+    Stage small,
+    int reducers)
     implements Job {
 
   /** The counter of the rows that a stage has read. */
@@ -133,6 +140,9 @@ public record StageJob(
       all.keySet().removeIf(name -> name.startsWith("output."));
       all.put("output.compression", "none");
     }
+    if (reducers > USUAL_REDUCERS) {
+      all.put(REDUCERS, String.valueOf(reducers));
+    }
     if (partitioning() == Shuffle.Partitioning.SINGLE) {
       all.put(REDUCERS, "1");
     } else if (partitioning() == Shuffle.Partitioning.RANGE
@@ -157,7 +167,7 @@ public record StageJob(
 
   private String work() {
     return small == null
-        ? stage.describe()
+        ? stage.describe() + LargeStageRules.suffix(reducers)
         : plan.stages().subList(stage.number() - 1, small.number()).stream()
             .map(Stage::describe)
             .collect(Collectors.joining(", ", "", PipelineStage.IN_ONE_TASK));
