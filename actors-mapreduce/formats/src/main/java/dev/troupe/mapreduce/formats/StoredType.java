@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.formats;
 
 import dev.troupe.mapreduce.task.batch.ColumnVector;
+import dev.troupe.mapreduce.task.batch.ColumnVector.Rising;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
@@ -29,7 +30,7 @@ public record StoredType(
   public static final StoredType INT = fromNumber(Kind.INT, number -> (int) number);
   public static final StoredType LONG = fromNumber(Kind.LONG, number -> number);
   public static final StoredType DOUBLE = fromNumber(Kind.DOUBLE, Double::longBitsToDouble);
-  public static final StoredType DATE = fromNumber(Kind.DATE, StoredType::date);
+  public static final StoredType DATE = fromNumber(Kind.DATE, (Rising) StoredType::date);
   public static final StoredType STRING = fromBytes(Kind.STRING, Rows::text);
   public static final StoredType BYTES = fromBytes(Kind.BYTES, bytes -> bytes);
   public static final StoredType UUID_TEXT =
@@ -85,10 +86,11 @@ public record StoredType(
     long tick = NANOS / perSecond;
     return fromNumber(
         utc ? Kind.INSTANT : Kind.DATE_TIME,
-        ticks -> {
-          Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
-          return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
-        });
+        (Rising)
+            ticks -> {
+              Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
+              return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+            });
   }
 
   public boolean is(Kind kind) {
@@ -99,6 +101,12 @@ public record StoredType(
   @SuppressWarnings("ReferenceEquality") // Functions have no other equality.
   public boolean isBare() {
     return ofNumber == INT.ofNumber || ofNumber == LONG.ofNumber || ofNumber == DOUBLE.ofNumber;
+  }
+
+  /** Whether the stored bytes are a string's, in UTF-8. */
+  @SuppressWarnings("ReferenceEquality") // Functions have no other equality.
+  public boolean isText() {
+    return ofBytes == STRING.ofBytes;
   }
 
   /** Whether it is Parquet's oldest timestamp, the only one that is stored as bytes. */

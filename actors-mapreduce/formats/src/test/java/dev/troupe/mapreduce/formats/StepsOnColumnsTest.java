@@ -112,6 +112,24 @@ class StepsOnColumnsTest {
     }
   }
 
+  private static final class Tops extends Query {
+    @Override
+    public Output define(Inputs in) {
+      Table<Row> read = in.read(Row.class);
+      Table<Row> rows = in.parameters().get("records", 0) == 1 ? read.map(row -> row) : read;
+      return outputs(
+          Map.of(
+              "shop",
+                  rows.top(150, descending(Row::shop).thenDescending(Row::id)).write(JSON_LINES),
+              "name", rows.top(30, descending(Row::name).thenDescending(Row::id)).write(JSON_LINES),
+              "x", rows.top(30, descending(Row::x)).write(JSON_LINES),
+              "price", rows.top(9, ascending(Row::price).thenDescending(Row::id)).write(JSON_LINES),
+              "y", rows.top(2_400, descending(Row::y).thenDescending(Row::id)).write(JSON_LINES),
+              "tag", rows.top(300, ascending(Row::tag).thenDescending(Row::id)).write(JSON_LINES),
+              "day", rows.top(1, descending(Row::day).thenDescending(Row::id)).write(JSON_LINES)));
+    }
+  }
+
   @TempDir Path folder;
 
   @Test
@@ -129,6 +147,17 @@ class StepsOnColumnsTest {
           .isEqualTo(texts("r" + seed))
           .hasSizeGreaterThan(4);
       assertThat(ofColumns.get("stage 1 rows in")).isEqualTo(ofRecords.get("stage 1 rows in"));
+    }
+  }
+
+  @Test
+  void aTopOfColumnsHasTheRowsAndTiesOfOneOfRecords() throws Exception {
+    for (long seed = 1; seed <= Long.getLong("columns.seeds", 2); seed++) {
+      List<String> input = List.of(table(seed));
+      LocalRunner.run(new Tops(), input, folder + "/c" + seed, Map.of());
+      LocalRunner.run(new Tops(), input, folder + "/r" + seed, Map.of("records", "1"));
+
+      assertThat(texts("c" + seed)).as("seed %s", seed).isEqualTo(texts("r" + seed)).hasSize(7);
     }
   }
 

@@ -42,6 +42,9 @@ final class FirstRows extends GroupTable {
   private final int longOrder;
   private final ByteSource source = new ByteSource();
 
+  /** Null unless there is one group, with an order. */
+  private final Cutoff cutoff;
+
   /** For each group its top node, and its number of rows. */
   private int[] groups = new int[2];
 
@@ -60,6 +63,10 @@ final class FirstRows extends GroupTable {
     this.out = out;
     limit = shuffle.limit();
     sortKey = shuffle.order();
+    cutoff =
+        shuffle.isTopOfAll() && !sortKey.parts().isEmpty()
+            ? new Cutoff(sortKey.parts().get(0).descending())
+            : null;
     orderOf = sortKey.writer();
     orderOfValues = sortKey.valueWriters();
     codec = shuffle.rows().codec();
@@ -104,7 +111,9 @@ final class FirstRows extends GroupTable {
     groupsOf(batch, groupOfRow);
     ColumnValues[] sortedBy =
         sortKey.parts().stream().map(part -> batch.of(part.value())).toArray(ColumnValues[]::new);
-    for (int i = 0; i < batch.count(); i++) {
+    int count =
+        cutoff == null ? batch.count() : cutoff.retain(sortedBy[0], batch.rows(), batch.count());
+    for (int i = 0; i < count; i++) {
       int row = batch.rows()[i];
       if (isAmongFirst(groupOfRow[row], sortedBy, row)) {
         value.clear();
@@ -120,10 +129,20 @@ final class FirstRows extends GroupTable {
     for (int part = 0; part < sortedBy.length; part++) {
       orderOfValues.get(part).accept(sortedBy[part].component(row), order);
       if (!isAmongFirst(group, order.array(), 0, order.length())) {
+        if (part == 0 && cutoff != null && isBehindLast(group)) {
+          cutoff.learn(sortedBy[0], row);
+        }
         return false;
       }
     }
     return sortedBy.length > 0 || groups[2 * group + 1] < limit;
+  }
+
+  /** Whether the order's first part is a later one than that of the group's last row. */
+  private boolean isBehindLast(int group) {
+    int start = nodes[groups[2 * group] + START];
+    int end = Math.min(start + order.length(), nodes[groups[2 * group] + ORDER_END]);
+    return Arrays.compareUnsigned(order.array(), 0, order.length(), bytes, start, end) > 0;
   }
 
   private void keep(int group) {

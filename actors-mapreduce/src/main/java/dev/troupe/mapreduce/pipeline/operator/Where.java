@@ -88,7 +88,7 @@ public record Where(UserFunction column, ValueSet values) implements Step {
   }
 
   private static int retainBetween(ValueSet.Range range, ColumnValues own, int[] rows, int count) {
-    boolean whole = own.hasWholeNumbers();
+
     long least = range.least() == null ? Long.MIN_VALUE : rank((Number) range.least());
     long greatest = range.greatest() == null ? Long.MAX_VALUE : rank((Number) range.greatest());
     boolean withLeast = range.withLeast() || range.least() == null;
@@ -96,7 +96,7 @@ public record Where(UserFunction column, ValueSet values) implements Step {
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = rows[i];
-      long rank = whole ? own.number(row) : rank(Double.longBitsToDouble(own.number(row)));
+      long rank = own.isPresent(row) ? own.rank(row) : 0;
       rows[kept] = row;
       boolean above = withLeast ? rank >= least : rank > least;
       boolean below = withGreatest ? rank <= greatest : rank < greatest;
@@ -106,13 +106,7 @@ public record Where(UserFunction column, ValueSet values) implements Step {
   }
 
   private static long rank(Number end) {
-    return end instanceof Double wide ? rank(wide.doubleValue()) : end.longValue();
-  }
-
-  /** Has the order of {@link RowFilter#compare}. */
-  private static long rank(double number) {
-    long bits = Double.doubleToLongBits(number + 0.0);
-    return bits ^ ((bits >> 63) >>> 1);
+    return end instanceof Double wide ? ColumnValues.rankOf(wide) : end.longValue();
   }
 
   /** The filter as a reader of such records can apply it to stored values, if it can. */

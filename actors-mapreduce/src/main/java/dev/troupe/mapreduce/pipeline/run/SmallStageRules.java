@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
  */
 final class SmallStageRules {
 
-  /** One task reduces this much in about the time that three more tasks would cost. */
+  /** For so little input, further tasks would mostly add their own cost. */
   private static final long MAX_BYTES = 4 << 20;
 
   private SmallStageRules() {}

@@ -66,7 +66,7 @@ record StageTask(
     }
   }
 
-  /** The same reduce task, as one of its stages sees it. */
+  /** This reduce task, as one of its stages sees it. */
   StageTask ofStage(int number) {
     boolean isLast = number == PipelineStage.lastOf(parameters());
     return new StageTask(

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.task.batch;
 
 /** A number for each code of a column's dictionary, so that work is done once for each value. */
 public final class CodeMemo {
-  /** The values of a larger dictionary repeat too seldom, and their numbers leave the cache. */
+  /** So many numbers take 256 KiB, which a processor's cache holds. */
   private static final int MAX_ENTRIES = 1 << 15;
 
   private Object[] dictionary;

@@ -4,23 +4,30 @@ import dev.troupe.mapreduce.task.table.Column.Kind;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.WholeNumbers;
 import java.math.BigDecimal;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** One component's values in some rows of a batch. Stored numbers stay numbers. */
 public final class ColumnValues {
-  private final long[] numbers = new long[RowBatch.MOST_ROWS];
-  private final boolean[] missing = new boolean[RowBatch.MOST_ROWS];
+  private static final int[] IN_ORDER = IntStream.range(0, RowBatch.MOST_ROWS).toArray();
 
-  private final int[] codes = new int[RowBatch.MOST_ROWS];
+  private final int[] ownCodes = new int[RowBatch.MOST_ROWS];
 
-  /** The values without their {@code Optional}s; null if it has numbers. */
+  /** For each row the place of its value among the entries. */
+  private int[] codes;
+
+  /** Null unless the entries have numbers of their order, or are doubles. */
+  private long[] numbers;
+
+  /** The entries without their {@code Optional}s; null if they are made when they are needed. */
   private Object[] objects;
 
+  private ComponentColumn source;
+  private ColumnVector vector;
   private Object[] dictionary;
-
   private Kind kind;
   private boolean optional;
+  private boolean hasNumbers;
   private int scale;
 
   /** Takes these rows, and numbers them from 0. If a value does not fit, it is false or throws. */
@@ -28,19 +35,24 @@ public final class ColumnValues {
     kind = column.field().kind();
     optional = column.field().optional();
     objects = null;
-    ColumnVector vector = column.unconverted();
-    dictionary = vector == null ? null : vector.dictionary();
-    for (int i = 0; dictionary != null && i < count; i++) {
-      codes[i] = vector.codes()[rows[i]];
-    }
-    if (vector != null && vector.hasNumbers() && (vector.isBare(kind) || vector.scale() >= 0)) {
+    numbers = null;
+    source = column;
+    vector = column.unconverted();
+    hasNumbers =
+        vector != null && vector.hasNumbers() && (vector.isBare(kind) || vector.scale() >= 0);
+    if (hasNumbers || (vector != null && vector.hasOnlyValues(kind))) {
       scale = vector.scale();
-      return copy(vector.codes(), vector.numbers(), rows, count) || optional;
+      dictionary = vector.dictionary();
+      numbers = hasNumbers || vector.hasRisingNumbers() ? vector.numbers() : null;
+      return takeCodes(rows, count) || optional;
     } else if (!column.fillPlain(rows, count)) {
       return false;
-    } else if (column.array() instanceof long[] bare) {
-      System.arraycopy(bare, 0, numbers, 0, count);
-      Arrays.fill(missing, 0, count, false);
+    }
+    dictionary = null;
+    codes = IN_ORDER;
+    if (column.array() instanceof long[] bare) {
+      hasNumbers = true;
+      numbers = bare;
     } else {
       objects = column.plain();
     }
@@ -48,15 +60,21 @@ public final class ColumnValues {
   }
 
   /** Whether all are present. */
-  private boolean copy(int[] ofRows, long[] entries, int[] rows, int count) {
-    boolean anyMissing = false;
-    for (int i = 0; i < count; i++) {
-      int code = ofRows[rows[i]];
-      missing[i] = code == ColumnVector.MISSING;
-      anyMissing |= missing[i];
-      numbers[i] = code == ColumnVector.MISSING ? 0 : entries[code];
+  private boolean takeCodes(int[] rows, int count) {
+    int[] ofRows = vector.codes();
+    if (rows[count - 1] == count - 1) {
+      codes = ofRows; // as the rows ascend, they are the first ones
+    } else {
+      codes = ownCodes;
+      for (int i = 0; i < count; i++) {
+        ownCodes[i] = ofRows[rows[i]];
+      }
     }
-    return !anyMissing;
+    int signs = 0;
+    for (int i = 0; !optional && i < count; i++) {
+      signs |= codes[i];
+    }
+    return signs >= 0;
   }
 
   /** The entries of which the rows have a {@link #code}, for comparison only; null if none. */
@@ -71,17 +89,40 @@ public final class ColumnValues {
 
   /** Whether it has {@link #number}s. */
   public boolean hasNumbers() {
-    return objects == null;
+    return hasNumbers;
   }
 
   /** Whether those are ints or longs. */
   public boolean hasWholeNumbers() {
-    return objects == null && (kind == Kind.INT || kind == Kind.LONG);
+    return hasNumbers && (kind == Kind.INT || kind == Kind.LONG);
   }
 
   /** A whole number, a double's bits, or a decimal's digits. */
   public long number(int row) {
-    return numbers[row];
+    int code = codes[row];
+    return code == ColumnVector.MISSING ? 0 : numbers[code];
+  }
+
+  /** Whether it has {@link #rank}s. */
+  public boolean hasRanks() {
+    return numbers != null;
+  }
+
+  /** A greater value has no smaller one, within one {@link #source}. The row must have a value. */
+  public long rank(int row) {
+    long number = numbers[codes[row]];
+    return kind == Kind.DOUBLE ? rankOf(Double.longBitsToDouble(number)) : number;
+  }
+
+  /** Has the order of SQL, in which both zeros are equal and NaN is greatest. */
+  public static long rankOf(double number) {
+    long bits = Double.doubleToLongBits(number + 0.0);
+    return bits ^ ((bits >> 63) >>> 1);
+  }
+
+  /** The file's column that the values come from, for comparison only. */
+  public Object source() {
+    return source;
   }
 
   /** Of a decimal's digits. */
@@ -90,19 +131,22 @@ public final class ColumnValues {
   }
 
   public boolean isPresent(int row) {
-    return objects == null ? !missing[row] : objects[row] != null;
+    return objects == null ? codes[row] != ColumnVector.MISSING : objects[row] != null;
   }
 
   /** A value that {@link #isPresent}, without its {@code Optional}. */
   public Object present(int row) {
     if (objects != null) {
       return objects[row];
+    } else if (!hasNumbers) {
+      return vector.entry(codes[row]);
     }
+    long number = numbers[codes[row]];
     return switch (kind) {
-      case INT -> (Object) (int) numbers[row];
-      case LONG -> (Object) numbers[row];
-      case DOUBLE -> (Object) Double.longBitsToDouble(numbers[row]);
-      default -> BigDecimal.valueOf(numbers[row], scale);
+      case INT -> (Object) (int) number;
+      case LONG -> (Object) number;
+      case DOUBLE -> (Object) Double.longBitsToDouble(number);
+      default -> BigDecimal.valueOf(number, scale);
     };
   }
 
@@ -116,20 +160,23 @@ public final class ColumnValues {
 
   /** Writes what the component's codec would, if that is a whole number. */
   public boolean writeIfWhole(int row, ByteSink out) {
-    if (!hasWholeNumbers() || missing[row]) {
+    if (!hasWholeNumbers() || !isPresent(row)) {
       return false;
     } else if (optional) {
       out.put(1);
     }
-    WholeNumbers.write(numbers[row], out);
+    WholeNumbers.write(number(row), out);
     return true;
   }
 
   /** Reads the memory of these rows' strings, and returns something that depends on it. */
   public int touch(int[] rows, int count) {
     int sum = 0;
-    for (int i = 0; objects != null && i < count; i++) {
-      sum += objects[rows[i]] instanceof String text ? text.length() : 0;
+    Object[] entries = objects != null ? objects : dictionary;
+    for (int i = 0; entries != null && kind == Kind.STRING && i < count; i++) {
+      int code = codes[rows[i]];
+      sum +=
+          code != ColumnVector.MISSING && entries[code] instanceof String text ? text.length() : 0;
     }
     return sum;
   }

@@ -2,7 +2,9 @@ package dev.troupe.mapreduce.task.batch;
 
 import dev.troupe.mapreduce.task.table.Column.Kind;
 import java.math.BigDecimal;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * One column's values in a batch of rows. Each row has a code, which is the index of its value
@@ -20,6 +22,14 @@ public final class ColumnVector {
   private Object[] objects;
   private boolean hasDictionary;
 
+  /** Makes the batch's own entries by their codes; null if they are made already. */
+  private IntFunction<Object> texts;
+
+  /** The last dictionary that {@link #hasOnlyValues} has gone through, and its answer. */
+  private Object[] checked;
+
+  private boolean isSound;
+
   /**
    * Makes an empty vector.
    *
@@ -31,8 +41,11 @@ public final class ColumnVector {
     this.ofNumber = ofNumber;
   }
 
+  /** Makes a greater value of a greater number, and never a missing one. */
+  public interface Rising extends LongFunction<Object> {}
+
   /** Makes decimals of their digits. A vector that has this can give the digits themselves. */
-  public record OfDigits(int scale) implements LongFunction<Object> {
+  public record OfDigits(int scale) implements Rising {
     @Override
     public Object apply(long digits) {
       return BigDecimal.valueOf(digits, scale);
@@ -48,6 +61,15 @@ public final class ColumnVector {
     numbers = stored;
     objects = made;
     hasDictionary = false;
+    texts = null;
+  }
+
+  /**
+   * Takes the batch's own entries, which are sure to be strings. Each is made when it is needed.
+   */
+  public void setTexts(IntFunction<Object> maker) {
+    setEntries(null, null);
+    texts = maker;
   }
 
   /** Takes entries that never change. If there are numbers, the objects keep what they become. */
@@ -55,15 +77,18 @@ public final class ColumnVector {
     numbers = stored;
     objects = made;
     hasDictionary = true;
+    texts = null;
   }
 
   /** The plain value; null if it is missing. Throws a {@code BadValue} if it has no meaning. */
   public Object value(int row) {
     int code = codes[row];
-    if (code == MISSING) {
-      return null;
-    } else if (objects == null) {
-      return ofNumber.apply(numbers[code]);
+    return code == MISSING ? null : entry(code);
+  }
+
+  Object entry(int code) {
+    if (objects == null) {
+      return texts != null ? texts.apply(code) : ofNumber.apply(numbers[code]);
     }
     Object made = objects[code];
     return made != null ? made : make(code);
@@ -79,6 +104,22 @@ public final class ColumnVector {
   /** Null if the batch has none. */
   Object[] dictionary() {
     return hasDictionary ? objects : null;
+  }
+
+  /** Whether its numbers have the order of their values. */
+  boolean hasRisingNumbers() {
+    return numbers != null && ofNumber instanceof Rising;
+  }
+
+  /** Whether it is known, without making them, that all its entries are values of this kind. */
+  boolean hasOnlyValues(Kind kind) {
+    if (numbers != null || !hasDictionary) {
+      return texts != null || hasRisingNumbers();
+    } else if (checked != objects) {
+      checked = objects;
+      isSound = Stream.of(objects).allMatch(kind.plain::isInstance);
+    }
+    return isSound;
   }
 
   /** Whether its values are stored as numbers. */
@@ -120,7 +161,20 @@ public final class ColumnVector {
 
   /** Copies the plain values of these rows; false if one is missing, which is then null. */
   boolean copyValues(int[] rows, int count, Object[] into) {
+    if (texts != null) {
+      return makeTexts(rows, count, into);
+    }
     return objects == null ? makeValues(rows, count, into) : lookUpValues(rows, count, into);
+  }
+
+  private boolean makeTexts(int[] rows, int count, Object[] into) {
+    boolean all = true;
+    for (int i = 0; i < count; i++) {
+      int code = codes[rows[i]];
+      all &= code != MISSING;
+      into[i] = code == MISSING ? null : texts.apply(code);
+    }
+    return all;
   }
 
   private boolean makeValues(int[] rows, int count, Object[] into) {

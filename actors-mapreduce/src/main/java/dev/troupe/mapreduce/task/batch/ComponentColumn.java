@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The values of one component for a batch's records, as {@link RecordCode#makeAll} takes them. */
 public final class ComponentColumn {
   /** More than the encoding of a number or a time takes, or that of a string beside its text. */
-  private static final int SCALAR_BYTES = 32;
+  static final int SCALAR_BYTES = 32;
 
   private final Column field;
   private final ColumnVector vector;
@@ -19,7 +19,7 @@ public final class ComponentColumn {
   private final boolean needsNoConversion;
   private final Object[] objects = new Object[RowBatch.MOST_ROWS];
 
-  /** The same without their {@code Optional}s; null for a missing value. */
+  /** The values without their {@code Optional}s; null for a missing value. */
   private final Object[] plain;
 
   /** Null unless the component takes a bare number. */
@@ -64,6 +64,20 @@ public final class ComponentColumn {
       wrap(count);
     }
     return fits;
+  }
+
+  /** Whether these rows have stored numbers that fit, without making their values. */
+  boolean surelyFits(int[] rows, int count) {
+    if (unconverted() == null
+        || !vector.hasNumbers()
+        || !(vector.isBare(field.kind()) || vector.hasRisingNumbers())) {
+      return false;
+    }
+    int signs = 0;
+    for (int i = 0; !field.optional() && i < count; i++) {
+      signs |= vector.codes()[rows[i]];
+    }
+    return signs >= 0;
   }
 
   Object[] plain() {

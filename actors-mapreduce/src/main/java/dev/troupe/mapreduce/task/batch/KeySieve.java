@@ -42,10 +42,13 @@ public final class KeySieve implements Sieve {
     long bytes = 0;
     try {
       for (ComponentColumn column : components) {
-        if (!column.fill(rows, count)) {
+        if (column != components.get(component) && column.surelyFits(rows, count)) {
+          bytes += ComponentColumn.SCALAR_BYTES;
+        } else if (column.fill(rows, count)) {
+          bytes += column.mostBytes(count);
+        } else {
           return false;
         }
-        bytes += column.mostBytes(count);
       }
     } catch (RuntimeException reportedWithItsRow) {
       return false;

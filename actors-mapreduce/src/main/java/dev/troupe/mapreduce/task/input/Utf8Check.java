@@ -3,12 +3,12 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.task.scan.EightBytes;
 
 /** Checks UTF-8 without decoding it, which the JDK cannot do. */
-final class Utf8Check {
+public final class Utf8Check {
 
   private Utf8Check() {}
 
   /** Whether the bytes are well formed by table 3-7 of the Unicode Standard. */
-  static boolean isValid(byte[] bytes, int from, int length) {
+  public static boolean isValid(byte[] bytes, int from, int length) {
     int end = from + length;
     int at = from;
     while (at < end) {

@@ -72,7 +72,7 @@ final class Compression {
       case LZ4_RAW -> new Lz4Decompressor().decompress(packed, page);
       case LZ4 -> unpackOldLz4(packed, page);
       case GZIP -> drain(new GZIPInputStream(ByteBufferInputStream.wrap(packed), 8 << 10), page);
-      case ZSTD -> drain(new ZstdInputStreamNoFinalizer(ByteBufferInputStream.wrap(packed)), page);
+      case ZSTD -> unpackZstd(packed, page);
       case BROTLI -> unpackBrotli(packed, page);
       default ->
           throw new IOException(
@@ -80,6 +80,22 @@ final class Compression {
     }
     if (page.hasRemaining()) {
       throw new EOFException("a page ends too early");
+    }
+  }
+
+  private static void unpackZstd(ByteBuffer packed, ByteBuffer page) throws IOException {
+    if (packed.hasArray() && page.hasArray()) {
+      long length =
+          Zstd.decompressByteArray(
+              page.array(),
+              page.arrayOffset() + page.position(),
+              page.remaining(),
+              packed.array(),
+              packed.arrayOffset() + packed.position(),
+              packed.remaining());
+      page.position(page.position() + (int) length);
+    } else {
+      drain(new ZstdInputStreamNoFinalizer(ByteBufferInputStream.wrap(packed)), page);
     }
   }
 

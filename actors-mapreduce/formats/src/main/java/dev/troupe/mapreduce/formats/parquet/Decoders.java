@@ -30,6 +30,11 @@ final class Decoders {
   /** Levels, or indexes into a dictionary. */
   interface Numbers {
     void read(int[] into, int count);
+
+    /** Passes over the next ones if it sees at once that they all are this number. */
+    default boolean skips(int number, int count) {
+      return false;
+    }
   }
 
   /** Values of which none is missing. */
@@ -48,6 +53,9 @@ final class Decoders {
   // The entries of a batch that shares no dictionary. One of the two is null.
   private final long[] numbers;
   private final Object[] objects;
+
+  /** Null unless the leaf has plain strings. */
+  private final PlainTexts texts;
 
   private ByteBuffer dictionary;
   private int dictionarySize;
@@ -70,6 +78,7 @@ final class Decoders {
             || physical == Type.INT96;
     numbers = ofBytes ? null : new long[LeafReader.LARGEST_BATCH];
     objects = ofBytes ? new Object[LeafReader.LARGEST_BATCH] : null;
+    texts = physical == Type.BYTE_ARRAY && type.isText() ? new PlainTexts() : null;
     vector = new ColumnVector(type.isBare() ? type.column().kind() : null, type.ofNumber());
   }
 
@@ -142,6 +151,11 @@ final class Decoders {
       };
     } else if (encoding == Encoding.PLAIN && physical != Type.BOOLEAN) {
       return count -> {
+        if (texts != null && texts.takes(page, count)) {
+          longestValue = Math.max(longestValue, texts.longest());
+          vector.setTexts(texts);
+          return IN_ORDER;
+        }
         plain(page, numbers, objects, count);
         return inOrder();
       };

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.table.RandomInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.DataPageHeaderV2;
@@ -32,6 +33,9 @@ final class LeafReader implements Supplier<Object> {
 
   /** Of a batch with missing values. */
   private final int[] codes = new int[LARGEST_BATCH];
+
+  /** Whether all {@link #definitions} say that a value is present. */
+  private boolean areAllFull;
 
   private int at;
   private int size;
@@ -150,7 +154,14 @@ final class LeafReader implements Supplier<Object> {
     int full = leaf.definition();
     if (full == 0) {
       return size;
+    } else if (definitionLevels.skips(full, size)) {
+      if (!areAllFull) {
+        Arrays.fill(definitions, full);
+        areAllFull = true;
+      }
+      return size;
     }
+    areAllFull = false;
     definitionLevels.read(definitions, size);
     int present = 0;
     for (int i = 0; i < size; i++) {

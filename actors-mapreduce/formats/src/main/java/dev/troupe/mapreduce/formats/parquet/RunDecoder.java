@@ -52,6 +52,16 @@ final class RunDecoder implements Decoders.Numbers {
     }
   }
 
+  @Override
+  public boolean skips(int number, int count) {
+    if (leftInRun == 0) {
+      beginRun();
+    }
+    boolean repeats = !packed && repeated == number && leftInRun >= count;
+    leftInRun -= repeats ? count : 0;
+    return repeats;
+  }
+
   private void beginRun() {
     int header = 0;
     for (int shift = 0, next = -1; next < 0; shift += 7) {
