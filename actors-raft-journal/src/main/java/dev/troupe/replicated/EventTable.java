@@ -13,16 +13,19 @@ import dev.troupe.replicated.GroupMessage.Entries;
 import dev.troupe.replicated.GroupMessage.Event;
 import dev.troupe.replicated.GroupMessage.Events;
 import dev.troupe.replicated.GroupMessage.IndexSlices;
+import dev.troupe.replicated.GroupMessage.ListStreams;
 import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
 import dev.troupe.replicated.GroupMessage.Refused;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** The streams of all persistence ids, each with a single writer. */
@@ -31,6 +34,9 @@ final class EventTable {
 
   /** Many small range deletions slow RocksDB's reads down. */
   private static final int LEAST_RANGE = 256;
+
+  /** A writer is named by a UUID. */
+  private static final int WRITER_BYTES = 36;
 
   /** {@code writer} is the incarnation that wrote last. */
   record Head(long highest, long deleted, String writer) implements KryoMessage {}
@@ -93,6 +99,70 @@ final class EventTable {
       }
     }
     return new Done();
+  }
+
+  /** Whether the first of its writes has come before. */
+  boolean isRepeat(Append append) {
+    Entries write = append.writes().get(0);
+    return isStored(write, head(write.stream()), append.writer());
+  }
+
+  /** For a stream that may be erased, so it enters no index and keeps no fence. */
+  GroupMessage appendErasable(Append append) {
+    Entries write = append.writes().get(0);
+    Head head = head(write.stream());
+    Optional<Refused> refused = judge(write, head, append.writer());
+    if (refused.isEmpty()) {
+      put(
+          write,
+          write.first(),
+          new Head(head.highest(), head.deleted(), append.writer()),
+          append.writer());
+    }
+    return refused.isPresent() ? refused.get() : new Done();
+  }
+
+  void erase(byte[] stream, boolean mayHaveFences) {
+    delete(new DeleteEvents(stream, Long.MAX_VALUE));
+    changed.remove(ByteBuffer.wrap(stream));
+    store.delete(Table.HEADS.key(stream, 0));
+    if (mayHaveFences) {
+      byte[] name = Arrays.copyOf(stream, stream.length + 1);
+      List<byte[]> fences = new ArrayList<>();
+      scanNames(Table.FENCED_WRITERS, name, name, name.length + WRITER_BYTES, fences::add);
+      fences.forEach(fence -> store.delete(Table.FENCED_WRITERS.key(fence, 0)));
+    }
+  }
+
+  /** Shows the streams by their names' lengths and bytes, until the visitor returns false. */
+  void list(ListStreams list, Predicate<byte[]> visitor) {
+    flush();
+    byte[] prefix = Streams.events(list.prefix());
+    byte[] after = Streams.events(list.after());
+    boolean[] goesOn = {true};
+    for (int length = after.length; goesOn[0] && length <= list.maxLength(); length++) {
+      scanNames(
+          Table.HEADS,
+          prefix,
+          length == after.length ? after : prefix,
+          length,
+          stream -> {
+            goesOn[0] = Arrays.equals(stream, after) || visitor.test(stream);
+            return goesOn[0];
+          });
+    }
+  }
+
+  /** Shows the names of one length that have a prefix, from those that begin with these bytes. */
+  private void scanNames(
+      Table table, byte[] prefix, byte[] from, int length, Predicate<byte[]> visitor) {
+    byte[] last = Arrays.copyOf(prefix, length);
+    Arrays.fill(last, prefix.length, length, (byte) 0xff);
+    int begin = 1 + Integer.BYTES;
+    store.scan(
+        table.key(Arrays.copyOf(from, length), 0),
+        table.key(last, 1),
+        (key, value) -> visitor.test(Arrays.copyOfRange(key, begin, begin + length)));
   }
 
   GroupMessage indexSlices(IndexSlices step) {

@@ -1,5 +1,6 @@
 package dev.troupe.replicated;
 
+import dev.troupe.journal.Streams;
 import dev.troupe.replicated.GroupMessage.Acquire;
 import dev.troupe.replicated.GroupMessage.Append;
 import dev.troupe.replicated.GroupMessage.Batch;
@@ -7,26 +8,37 @@ import dev.troupe.replicated.GroupMessage.BeginBlob;
 import dev.troupe.replicated.GroupMessage.Claim;
 import dev.troupe.replicated.GroupMessage.DeleteEvents;
 import dev.troupe.replicated.GroupMessage.DeleteSnapshots;
+import dev.troupe.replicated.GroupMessage.Done;
 import dev.troupe.replicated.GroupMessage.DropBlob;
 import dev.troupe.replicated.GroupMessage.Events;
 import dev.troupe.replicated.GroupMessage.Expire;
 import dev.troupe.replicated.GroupMessage.FindActive;
 import dev.troupe.replicated.GroupMessage.FindSnapshots;
+import dev.troupe.replicated.GroupMessage.Found;
 import dev.troupe.replicated.GroupMessage.IndexSlices;
 import dev.troupe.replicated.GroupMessage.ListLeases;
+import dev.troupe.replicated.GroupMessage.ListStreams;
 import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.PutPart;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
+import dev.troupe.replicated.GroupMessage.ReadFeed;
+import dev.troupe.replicated.GroupMessage.ReadGeneration;
 import dev.troupe.replicated.GroupMessage.ReadPart;
+import dev.troupe.replicated.GroupMessage.ReadRows;
 import dev.troupe.replicated.GroupMessage.Refused;
 import dev.troupe.replicated.GroupMessage.Release;
 import dev.troupe.replicated.GroupMessage.Renew;
 import dev.troupe.replicated.GroupMessage.RunBlob;
 import dev.troupe.replicated.GroupMessage.SaveSnapshot;
+import dev.troupe.replicated.GroupMessage.Sweep;
+import dev.troupe.replicated.GroupMessage.Swept;
 import dev.troupe.replicated.GroupMessage.WithToken;
+import dev.troupe.replicated.index.Annex;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -40,6 +52,9 @@ public final class GroupMachine {
   private final SnapshotTable snapshots;
   private final ClaimTable claims;
   private final LeaseTable leases;
+  private final GenerationTable generations;
+  private final RowTable rows;
+  private final FeedTable feeds;
 
   /** Goes on with what the store has. */
   public GroupMachine(KeyValueStore store) {
@@ -48,6 +63,9 @@ public final class GroupMachine {
     snapshots = new SnapshotTable(store, blobs);
     claims = new ClaimTable(store);
     leases = new LeaseTable(store);
+    generations = new GenerationTable(store, events, snapshots);
+    rows = new RowTable(store);
+    feeds = new FeedTable(store);
   }
 
   /** As {@link dev.troupe.raft.StateMachine#apply}. */
@@ -63,11 +81,15 @@ public final class GroupMachine {
   /** Afterwards the store has the whole state. */
   public void flush() {
     events.flush();
+    feeds.flush();
   }
 
   private GroupMessage run(GroupMessage command, long index, long timeMillis) {
     if (command instanceof Append append) {
-      return events.append(append);
+      return append(append, timeMillis);
+    } else if (command instanceof Sweep sweep) {
+      feeds.sweep(sweep, timeMillis);
+      return new Swept(rows.sweep(timeMillis));
     } else if (command instanceof Batch batch) {
       List<byte[]> replies = new ArrayList<>(batch.messages().size());
       batch.messages().forEach(one -> replies.add(apply(index, timeMillis, one)));
@@ -99,6 +121,31 @@ public final class GroupMachine {
     return coordinate(command, index);
   }
 
+  private GroupMessage append(Append append, long timeMillis) {
+    int last = append.writes().size() - 1;
+    if (last < 1 || !Arrays.equals(append.writes().get(last).stream(), Streams.annex())) {
+      return events.append(append);
+    }
+    Annex annex = Wire.read(Annex.class, append.writes().get(last).entries().get(0));
+    Append plain = new Append(append.writer(), append.writes().subList(0, last));
+    byte[] stream = plain.writes().get(0).stream();
+    if (events.isRepeat(plain)) {
+      return new Done();
+    }
+    GroupMessage answer =
+        annex.stream() == null
+            ? events.append(plain)
+            : generations
+                .refusalOf(stream, annex.stream())
+                .orElseGet(() -> events.appendErasable(plain));
+    if (answer instanceof Done) {
+      annex.rows().forEach(row -> rows.apply(row, timeMillis));
+      annex.entries().forEach(entry -> feeds.add(entry, timeMillis));
+      Optional.ofNullable(annex.stream()).ifPresent(update -> generations.apply(stream, update));
+    }
+    return answer;
+  }
+
   private GroupMessage coordinate(GroupMessage command, long index) {
     if (command instanceof Claim claim) {
       return claims.claim(claim, index);
@@ -125,6 +172,14 @@ public final class GroupMachine {
       return blobs.read(read);
     } else if (query instanceof ListLeases) {
       return leases.all();
+    } else if (query instanceof ReadRows read) {
+      return new Found(rows.read(read));
+    } else if (query instanceof ReadFeed read) {
+      return new Found(feeds.read(read));
+    } else if (query instanceof ReadGeneration read) {
+      return new Found(generations.of(Streams.events(read.persistenceId())));
+    } else if (query instanceof ListStreams list) {
+      return new Found(generations.list(list));
     }
     return new Refused(false, query.getClass().getSimpleName() + " is no request");
   }

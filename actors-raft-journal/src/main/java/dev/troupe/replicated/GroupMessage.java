@@ -60,6 +60,26 @@ sealed interface GroupMessage extends KryoMessage {
   record IndexSlices(String entityType, List<String> persistenceIds, boolean last)
       implements GroupMessage {}
 
+  // ---- the indexes of annexes, from the cluster version 7 on
+
+  /** The rows from one key to before another; only the one row if that is null. */
+  record ReadRows(String from, String to, int limit) implements Query {}
+
+  record ReadFeed(String feed, long after) implements Query {}
+
+  record ReadGeneration(String persistenceId) implements Query {}
+
+  /** {@code after} begins with the prefix; {@code maxLength} is in bytes. */
+  record ListStreams(String prefix, String after, int maxLength, int limit) implements Query {}
+
+  /** The answer to one of these queries. */
+  record Found(KryoMessage answer) implements GroupMessage {}
+
+  /** Deletes expired rows, and what each feed has beyond these limits. */
+  record Sweep(long keepMillis, long maxBytes) implements GroupMessage {}
+
+  record Swept(boolean more) implements GroupMessage {}
+
   // ---- what is too large for one entry of the log
 
   /** Answered by a {@link Blob}, whose number is the entry's index. */

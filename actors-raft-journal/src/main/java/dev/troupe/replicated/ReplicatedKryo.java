@@ -2,6 +2,10 @@ package dev.troupe.replicated;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.replicated.index.Annex;
+import dev.troupe.replicated.index.FeedPage;
+import dev.troupe.replicated.index.Generation;
+import dev.troupe.replicated.index.Listing;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages and rows, for life. */
@@ -53,8 +57,26 @@ public final class ReplicatedKryo implements KryoModule {
     table.add(500, GroupMessage.OfWriter.class);
     table.add(501, GroupMessage.Batch.class);
     table.add(502, GroupMessage.IndexSlices.class);
+    table.add(491, Annex.class);
+    table.add(492, Annex.StreamUpdate.class);
+    table.add(493, Annex.Row.class);
+    table.add(494, Annex.Entry.class);
+    table.add(495, FeedPage.class);
+    table.add(496, FeedPage.Item.class);
+    table.add(497, Listing.class);
+    table.add(498, Listing.Item.class);
+    table.add(499, Generation.class);
+    table.add(503, GroupMessage.ReadRows.class);
+    table.add(504, GroupMessage.ReadFeed.class);
+    table.add(505, GroupMessage.ReadGeneration.class);
+    table.add(506, GroupMessage.ListStreams.class);
+    table.add(507, GroupMessage.Found.class);
+    table.add(508, GroupMessage.Sweep.class);
+    table.add(509, GroupMessage.Swept.class);
     table.add(510, EventTable.Head.class);
     table.add(511, BlobTable.Unfinished.class);
+    table.add(512, FeedTable.Head.class);
+    table.add(513, GenerationTable.Mark.class);
     table.add(520, NodeMessage.Forward.class);
     table.add(521, NodeMessage.Forwarded.class);
     table.add(522, NodeMessage.NotForwarded.class);

@@ -92,8 +92,11 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public void delete(byte[] key) {
-    writePending();
-    run(() -> database.delete(unlogged, key));
+    run(() -> pending.delete(key));
+    pendingBytes += key.length;
+    if (pendingBytes >= BATCH_BYTES) {
+      writePending();
+    }
   }
 
   @Override

@@ -73,6 +73,13 @@ final class SnapshotTable {
     return new Done();
   }
 
+  void deleteAll(byte[] stream) {
+    FindSnapshots all =
+        new FindSnapshots(
+            stream, 0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
+    delete(new DeleteSnapshots(stream, find(all).found()));
+  }
+
   private static byte[] key(byte[] stream, long sequence) {
     return Table.SNAPSHOTS.key(stream, Long.MAX_VALUE - sequence);
   }

@@ -9,13 +9,21 @@ import java.nio.charset.StandardCharsets;
 enum Table {
   BLOB_PARTS('b'),
   CLAIMS('c'),
+  FEEDS('d'),
   EVENTS('e'),
   FENCED_WRITERS('f'),
+  GENERATIONS('g'),
   HEADS('h'),
   INDEX('i'),
+  FEED_HEADS('j'),
   LEASES('l'),
+  ERASURES('n'),
+  /** Its keys are the letter and the name, so that they sort by name. */
+  ROWS('r'),
   SNAPSHOTS('s'),
-  UNFINISHED_BLOBS('u');
+  UNFINISHED_BLOBS('u'),
+  /** Its keys are the letter, a time and the key of a row. */
+  EXPIRIES('x');
 
   private final byte letter;
 

@@ -62,6 +62,11 @@ public final class Streams {
     return new byte[] {IDS, 'u'};
   }
 
+  /** Never stored: its one entry is that of an {@link Annexed} event. */
+  public static byte[] annex() {
+    return new byte[] {IDS, 'x'};
+  }
+
   /** At most one entry, see {@link NeededSnapshots}. */
   public static byte[] neededSnapshot(String persistenceId) {
     return prefixed(NEEDED_SNAPSHOT, persistenceId);

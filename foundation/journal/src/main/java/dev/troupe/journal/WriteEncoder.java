@@ -26,7 +26,13 @@ final class WriteEncoder {
     List<EventBytes> events = new ArrayList<>(write.size());
     Map<String, List<EventBytes>> tags = new TreeMap<>();
     long bytes = 0;
-    for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+    byte[] annex = null;
+    for (PersistentRepr given : CollectionConverters.asJava(write.payload())) {
+      PersistentRepr event = given;
+      if (given.payload() instanceof Annexed annexed) {
+        annex = annexed.annex();
+        event = given.withPayload(annexed.event());
+      }
       EventBytes encoded =
           codec.encode(untagged(event, tags), events.isEmpty() ? skipped : 0, nowMillis);
       events.add(encoded);
@@ -40,6 +46,9 @@ final class WriteEncoder {
       all.add(Operation.Write.next(Streams.ids(), List.of(EventBytes.of(id))));
     }
     tags.forEach((tag, pointers) -> all.add(Operation.Write.next(Streams.tag(tag), pointers)));
+    if (annex != null) {
+      all.add(Operation.Write.next(Streams.annex(), List.of(EventBytes.of(annex))));
+    }
     requireFits(Operation.encodedBytes(all));
     return all;
   }

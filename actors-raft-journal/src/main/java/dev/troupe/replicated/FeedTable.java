@@ -1,0 +1,123 @@
+package dev.troupe.replicated;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.journal.StreamReader;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.replicated.GroupMessage.ReadFeed;
+import dev.troupe.replicated.GroupMessage.Sweep;
+import dev.troupe.replicated.index.Annex;
+import dev.troupe.replicated.index.FeedPage;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The feeds of annexes. An entry's row begins with its time and with the bytes of all entries
+ * before it. Both rise, so a binary search finds what is too old or too much.
+ */
+final class FeedTable {
+  private static final int HEADER = 2 * Long.BYTES;
+
+  /** About what an entry takes beside its own bytes. */
+  private static final int OVERHEAD = 48;
+
+  /** {@code bytes} counts all entries that the feed ever had. */
+  record Head(String feed, long dropped, long last, long bytes) implements KryoMessage {}
+
+  private final KeyValueStore store;
+
+  /** Each entry changes a head, and there are few, so they go to the store at a flush. */
+  private final Map<String, Head> heads = new TreeMap<>();
+
+  FeedTable(KeyValueStore store) {
+    this.store = store;
+    store.scan(
+        Table.FEED_HEADS.begin(),
+        Table.FEED_HEADS.end(),
+        (key, value) -> {
+          Head head = Wire.read(Head.class, value);
+          heads.put(head.feed(), head);
+          return true;
+        });
+  }
+
+  void flush() {
+    heads.forEach((feed, head) -> store.put(Table.FEED_HEADS.key(feed), Wire.bytes(head)));
+  }
+
+  private Head head(String feed) {
+    return heads.getOrDefault(feed, new Head(feed, 0, 0, 0));
+  }
+
+  void add(Annex.Entry entry, long timeMillis) {
+    Head head = head(entry.feed());
+    long offset = head.last() + 1;
+    if (entry.bytes() == null) {
+      drop(head, head.last());
+      heads.put(head.feed(), new Head(head.feed(), offset, offset, head.bytes()));
+      return;
+    }
+    ByteBuffer row = ByteBuffer.allocate(HEADER + entry.bytes().length);
+    store.put(
+        key(head, offset),
+        row.putLong(timeMillis).putLong(head.bytes()).put(entry.bytes()).array());
+    heads.put(
+        head.feed(),
+        new Head(
+            head.feed(), head.dropped(), offset, head.bytes() + entry.bytes().length + OVERHEAD));
+  }
+
+  FeedPage read(ReadFeed read) {
+    Head head = head(read.feed());
+    List<FeedPage.Item> items = new ArrayList<>();
+    long[] bytes = {0};
+    if (read.after() >= head.dropped() && read.after() < head.last()) {
+      store.scan(
+          key(head, read.after() + 1),
+          key(head, head.last() + 1),
+          (key, row) -> {
+            items.add(
+                new FeedPage.Item(
+                    Table.numberOf(key),
+                    ByteBuffer.wrap(row).getLong(),
+                    Arrays.copyOfRange(row, HEADER, row.length)));
+            bytes[0] += row.length;
+            return bytes[0] < StreamReader.PAGE_BYTES;
+          });
+    }
+    return new FeedPage(head.dropped(), head.last(), items);
+  }
+
+  void sweep(Sweep sweep, long timeMillis) {
+    for (Head head : List.copyOf(heads.values())) {
+      long gone = head.dropped();
+      long kept = head.last() + 1;
+      while (gone + 1 < kept) {
+        long middle = (gone + kept) >>> 1;
+        ByteBuffer row = ByteBuffer.wrap(store.get(key(head, middle)));
+        if (timeMillis - row.getLong() > sweep.keepMillis()
+            || head.bytes() - row.getLong() > sweep.maxBytes()) {
+          gone = middle;
+        } else {
+          kept = middle;
+        }
+      }
+      drop(head, gone);
+    }
+  }
+
+  private void drop(Head head, long upTo) {
+    if (upTo > head.dropped()) {
+      store.deleteRange(key(head, head.dropped() + 1), key(head, upTo + 1));
+      heads.put(head.feed(), new Head(head.feed(), upTo, head.last(), head.bytes()));
+    }
+  }
+
+  private static byte[] key(Head head, long offset) {
+    return Table.FEEDS.key(head.feed().getBytes(UTF_8), offset);
+  }
+}
