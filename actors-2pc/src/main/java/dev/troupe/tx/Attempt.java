@@ -13,6 +13,7 @@ import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Done;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Granted;
+import dev.troupe.tx.TxMessage.Keyed;
 import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Lock;
 import dev.troupe.tx.TxMessage.Read;
@@ -55,6 +56,10 @@ final class Attempt implements Transaction {
     int steps;
     boolean changed;
     CompletableFuture<?> lastStep = CompletableFuture.completedFuture(null);
+
+    boolean isEntityOnlyRead() {
+      return steps > 0 && !changed;
+    }
   }
 
   private final SiteCalls calls;
@@ -95,7 +100,13 @@ final class Attempt implements Transaction {
 
   @Override
   public CompletionStage<SortedMap<String, byte[]>> scan(Site participant, String from, String to) {
-    return stages.of(read(participant, new KeyRange(from, to), false));
+    return stages.of(read(participant, new KeyRange(from, to), false, 0).thenApply(Page::items));
+  }
+
+  @Override
+  public CompletionStage<Page<SortedMap<String, byte[]>>> scan(
+      Site participant, String from, String to, int limit) {
+    return stages.of(read(participant, new KeyRange(from, to), false, RowPages.checked(limit)));
   }
 
   @Override
@@ -113,23 +124,16 @@ final class Attempt implements Transaction {
     if (forUpdate) {
       part(site).locked.add(key);
     }
-    return read(site, KeyRange.of(key), forUpdate)
-        .thenApply(rows -> Optional.ofNullable(rows.get(key)));
+    return read(site, KeyRange.of(key), forUpdate, 0)
+        .thenApply(page -> Optional.ofNullable(page.items().get(key)));
   }
 
-  private synchronized CompletionStage<SortedMap<String, byte[]>> read(
-      Site site, KeyRange range, boolean forUpdate) {
-    Map<String, byte[]> own = new TreeMap<>(range.in(part(site).writes));
+  private synchronized CompletionStage<Page<SortedMap<String, byte[]>>> read(
+      Site site, KeyRange range, boolean forUpdate, int limit) {
+    SortedMap<String, byte[]> own = new TreeMap<>(range.in(part(site).writes));
     count(Sizes.of(range.isOneKey() ? range.from() : range.from() + range.to(), null));
-    return ask(site, caller -> new Read(caller, id, range, forUpdate))
-        .thenApply(
-            granted -> {
-              SortedMap<String, byte[]> rows = SiteCalls.copy(granted.rows());
-              own.forEach(
-                  (key, value) ->
-                      rows.compute(key, (same, old) -> value == null ? null : value.clone()));
-              return rows;
-            });
+    return ask(site, caller -> new Read(caller, id, range, forUpdate, limit))
+        .thenApply(granted -> RowPages.of(granted, own, limit));
   }
 
   @Override
@@ -216,12 +220,36 @@ final class Attempt implements Transaction {
                     entity,
                     deadline,
                     Changed.class,
-                    caller -> new Change(caller, id, step, entityId, sent, next))
+                    caller -> new Change(caller, id, step, entityId, sent, next, null))
                 .thenApply(changed -> noted(entity, changed));
     CompletableFuture<EntityStep.Result<S>> answer =
         part.lastStep.thenCompose(before -> call.run(send)).thenApply(this::withFirstRefusal);
     part.lastStep = answer;
     return awaited(answer).thenApply(EntityStep.Result::stateUnlessRefused);
+  }
+
+  /** Tells whether the order has found what it is about. */
+  synchronized CompletionStage<Boolean> order(Site entity, String entityId, EntityOrder order) {
+    Part part = part(entity);
+    int step = ++part.steps;
+    count(step == 1 ? Sizes.of(entity) + Sizes.of(entityId, null) : 0);
+    CompletableFuture<Boolean> answer =
+        part.lastStep
+            .thenCompose(
+                before ->
+                    calls.ask(
+                        entity,
+                        deadline,
+                        Changed.class,
+                        caller -> new Change(caller, id, step, entityId, null, null, order)))
+            .thenApply(changed -> noted(part, order, noted(entity, changed).found()));
+    part.lastStep = answer;
+    return awaited(answer);
+  }
+
+  private synchronized boolean noted(Part part, EntityOrder order, boolean found) {
+    part.changed |= found && order.writes();
+    return found;
   }
 
   private Changed noted(Site entity, Changed changed) {
@@ -308,10 +336,12 @@ final class Attempt implements Transaction {
   /**
    * All locks come before the timestamp, and before any participant may free its own.
    *
+   * @param keyed null unless the transaction has an idempotency key
    * @return the resources that have not confirmed the commit in time
    */
-  synchronized CompletionStage<List<String>> commit() {
+  synchronized CompletionStage<List<String>> commit(Keyed keyed) {
     closed = true;
+    count(keyed == null ? 0 : Sizes.of(keyed));
     parts.forEach(
         (site, part) -> {
           List<String> keys =
@@ -321,7 +351,7 @@ final class Attempt implements Transaction {
           }
         });
     onAnswer(null);
-    decision = answered.thenCompose(all -> decide());
+    decision = answered.thenCompose(all -> decide(keyed));
     return decision.thenCompose(done -> awaitResources());
   }
 
@@ -342,27 +372,29 @@ final class Attempt implements Transaction {
     return pending;
   }
 
-  private synchronized CompletionStage<Done> decide() {
+  private synchronized CompletionStage<Done> decide(Keyed keyed) {
     if (refusal != null) {
       TxException refused = refusal;
       return validateReads().thenCompose(yes -> CompletableFuture.failedFuture(refused));
     }
-    if (parts.values().stream().allMatch(part -> part.steps > 0 && !part.changed)) {
+    if (keyed == null && parts.values().stream().allMatch(Part::isEntityOnlyRead)) {
       return validateReads().thenApply(yes -> new Done()); // entities have no timestamps
     }
     List<Branch> branches = new ArrayList<>();
     parts.forEach(
         (site, part) ->
             branches.add(
-                new Branch(
-                    site,
-                    part.ticket,
-                    part.writes.entrySet().stream()
-                        .map(row -> new Write(row.getKey(), row.getValue()))
-                        .toList())));
+                part.isEntityOnlyRead()
+                    ? Branch.readOnly(site, part.ticket)
+                    : new Branch(
+                        site,
+                        part.ticket,
+                        part.writes.entrySet().stream()
+                            .map(row -> new Write(row.getKey(), row.getValue()))
+                            .toList())));
     Site coordinator = calls.setup().coordinator();
-    Branch first = branches.get(0);
-    if (branches.size() == 1 && !parts.get(first.site()).resource && !first.site().isEntity()) {
+    Branch first = branches.size() == 1 && keyed == null ? branches.get(0) : null;
+    if (first != null && !parts.get(first.site()).resource && !first.site().isEntity()) {
       return calls
           .ask(coordinator, deadline, Ticket.class, GetTimestamp::new)
           .thenCompose(
@@ -381,7 +413,7 @@ final class Attempt implements Transaction {
                     coordinator,
                     calls.wholeTime(),
                     Done.class,
-                    caller -> new Decide(caller, id, ticket, branches)));
+                    caller -> new Decide(caller, id, ticket, branches, keyed)));
   }
 
   /**

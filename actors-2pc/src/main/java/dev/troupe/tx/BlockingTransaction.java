@@ -65,6 +65,10 @@ public final class BlockingTransaction {
     return await(tx -> tx.scan(table, from, to));
   }
 
+  public Page<SortedMap<String, byte[]>> scan(Site table, String from, String to, int limit) {
+    return await(tx -> tx.scan(table, from, to, limit));
+  }
+
   public void put(Site table, String key, byte[] value) {
     write(tx -> tx.put(table, key, value));
   }

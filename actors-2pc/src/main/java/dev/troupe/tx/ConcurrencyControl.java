@@ -124,7 +124,7 @@ final class ConcurrencyControl {
         ask.caller(),
         versions
             .at(ask.timestamp(), ask.range(), log.state().rows())
-            .map(rows -> Sizes.granted(null, rows, setup.settings()))
+            .map(rows -> RowPages.granted(null, rows, ask.limit(), setup.settings()))
             .orElseGet(
                 () ->
                     new Refused(

@@ -56,12 +56,14 @@ public final class Coordinator {
   final SiteLog<CoordinatorState> log;
   final Ended ended = new Ended();
   final Unknown unknown;
+  final KeyGuard keys;
 
   private final TxSetup setup;
   private final TxMeters meters;
   private final Transitions<CoordinatorTransaction> transitions;
   private final WaitForGraph waits = new WaitForGraph();
   private final NameLeases names;
+  private final Sweeper sweeper;
 
   /**
    * These are kept apart, because a late Begin gets a ticket even if its transaction is further on.
@@ -74,11 +76,15 @@ public final class Coordinator {
 
   private Coordinator(
       SiteLog<CoordinatorState> log,
+      Consumer<TxMessage> self,
+      Indexes indexes,
       TxMeters meters,
       Transitions<CoordinatorTransaction> transitions) {
     this.log = log;
     this.setup = log.setup;
     this.meters = meters;
+    this.keys = new KeyGuard(log, indexes, self);
+    this.sweeper = new Sweeper(setup, indexes);
     this.transitions = transitions;
     this.unknown = new Unknown(this);
     this.names = new NameLeases(setup, log.state().lives() > 1);
@@ -104,11 +110,12 @@ public final class Coordinator {
     return Behaviors.setup(
         context -> {
           TxMeters meters = TxMeters.of(context.getSystem());
+          Indexes indexes = new Indexes(context.getSystem(), setup.settings());
           return SiteActor.create(
               setup,
               setup.coordinator(),
               CoordinatorState.EMPTY,
-              log -> new Coordinator(log, meters, transitions).role());
+              (log, self) -> new Coordinator(log, self, indexes, meters, transitions).role());
         });
   }
 
@@ -131,7 +138,10 @@ public final class Coordinator {
             .on(Resolve.class, this::onResolve)
             .on(Dismiss.class, ask -> log.reply(ask.caller(), dismiss(ask)));
     return new SiteActor.Role(
-        handlers::handle,
+        message -> {
+          sweeper.onMessage();
+          handlers.handle(message);
+        },
         open::isEmpty,
         this::tick,
         () -> meters.setHeuristics(setup.coordinator(), 0));
@@ -195,6 +205,7 @@ public final class Coordinator {
     tick(open, Committed.class);
     waits.age();
     names.expire();
+    sweeper.tick();
     meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
   }
 
@@ -209,7 +220,9 @@ public final class Coordinator {
   }
 
   private void onGetTimestamp(GetTimestamp ask) {
-    if (ask.claim() == null) {
+    if (ask.recall() != null) {
+      keys.recall(ask.caller(), ask.recall());
+    } else if (ask.claim() == null) {
       log.reply(ask.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
     } else {
       names

@@ -79,7 +79,7 @@ abstract sealed class CoordinatorTransaction {
     }
 
     /**
-     * Sends Prepare to all participants. If some are entities, it journals Asked first: an entity
+     * Sends Prepare to all participants. If it changes entities, it journals Asked first: an entity
      * in doubt may be passivated and then asks nobody, so even a restarted coordinator has to tell
      * it of an abort.
      *
@@ -91,7 +91,7 @@ abstract sealed class CoordinatorTransaction {
         return me.unknown;
       }
       List<Site> entities =
-          ask.branches().stream().map(Branch::site).filter(Site::isEntity).toList();
+          ask.branches().stream().filter(Branch::mayChangeEntity).map(Branch::site).toList();
       if (!entities.isEmpty()) {
         log.record(new Asked(ask.id(), entities, log.setup.clock().wallMillis()));
       }
@@ -113,8 +113,11 @@ abstract sealed class CoordinatorTransaction {
     private final List<Site> writers = new ArrayList<>();
     private final Map<String, Long> receipts = new TreeMap<>();
 
+    private boolean awaitsKey;
+
     private Preparing(Coordinator me, Decide request) {
       super(me);
+      this.awaitsKey = request.keyed() != null;
       this.request = request;
       this.since = log.setup.now();
       request.branches().forEach(branch -> awaited.put(branch.site().id(), branch));
@@ -124,7 +127,10 @@ abstract sealed class CoordinatorTransaction {
     @Override
     CoordinatorTransaction onYes(Yes yes) {
       Branch branch = awaited.remove(yes.participant());
-      if (branch == null) {
+      if (awaitsKey && yes.participant().equals(KeyGuard.VOTER)) {
+        awaitsKey = false;
+        return hasAllVotes() ? commit() : this;
+      } else if (branch == null) {
         return this;
       }
       if (!yes.readOnly()) {
@@ -133,7 +139,18 @@ abstract sealed class CoordinatorTransaction {
       if (yes.receipt() != XaSession.NO_RECEIPT) {
         receipts.put(yes.participant(), yes.receipt());
       }
-      return awaited.isEmpty() ? commit() : this;
+      if (branch.mayChangeEntity() && !awaitsChangedEntity()) {
+        sendToSites();
+      }
+      return hasAllVotes() ? commit() : this;
+    }
+
+    private boolean hasAllVotes() {
+      return awaited.isEmpty() && !awaitsKey;
+    }
+
+    private boolean awaitsChangedEntity() {
+      return awaited.values().stream().anyMatch(Branch::mayChangeEntity);
     }
 
     /**
@@ -144,8 +161,11 @@ abstract sealed class CoordinatorTransaction {
       TxEvent.Committed decision =
           new TxEvent.Committed(
               request.id(), List.copyOf(writers), log.setup.clock().wallMillis(), receipts);
-      if (!writers.isEmpty()) {
+      if (!writers.isEmpty() || request.keyed() != null) {
         log.record(decision);
+      }
+      if (request.keyed() != null) {
+        me.keys.commit(request.id(), request.keyed());
       }
       Committed committed = new Committed(me, decision).sendCommits();
       me.ended.add(request.id(), Ended.IN_ORDER);
@@ -156,7 +176,8 @@ abstract sealed class CoordinatorTransaction {
     /** One that has only read knows nothing of a repeated Prepare, and its first vote counts. */
     @Override
     CoordinatorTransaction onNo(No no) {
-      return awaited.containsKey(no.participant()) ? abort(no.why()) : this;
+      boolean ofKey = awaitsKey && no.participant().equals(KeyGuard.VOTER);
+      return ofKey || awaited.containsKey(no.participant()) ? abort(no.why()) : this;
     }
 
     /** Asks again for the missing votes, or gives up on them and aborts (§12.4). */
@@ -173,6 +194,7 @@ abstract sealed class CoordinatorTransaction {
     private Aborted abort(Refused why) {
       TxId id = request.id();
       request.branches().forEach(branch -> log.send(branch.site(), new Abort(id)));
+      Optional.ofNullable(request.keyed()).ifPresent(keyed -> me.keys.release(id, keyed));
       me.ended.add(id, why);
       log.reply(request.caller(), why);
       Asked asked = log.state().asked().get(id);
@@ -190,21 +212,36 @@ abstract sealed class CoordinatorTransaction {
     }
 
     private Preparing sendPrepares() {
+      if (awaitsKey) {
+        me.keys.prepare(request.id(), request.keyed());
+      }
+      sendToSites();
+      return this;
+    }
+
+    /**
+     * Changed entities vote first. During a split only its vote keeps an entity's other incarnation
+     * from serving, so until then no site may confirm a read, or free its lock.
+     */
+    private void sendToSites() {
+      boolean entitiesFirst = awaitsChangedEntity();
       for (Branch branch : awaited.values()) {
         Prepare prepare = new Prepare(request.id(), request.ticket().number(), branch);
-        if (branch.site().isEntity()) {
+        if (branch.mayChangeEntity()) {
           log.send(branch.site(), prepare);
-        } else {
+        } else if (!entitiesFirst) {
           log.askAtOnce(branch.site(), prepare);
         }
       }
-      return this;
     }
 
     private Optional<String> whyNotWait() {
       TxSetup setup = log.setup;
       if (setup.hasPassed(setup.settings().voteTimeout(), since)) {
-        return Optional.of("no vote of " + awaited.keySet() + " within troupe.tx.vote-timeout");
+        return Optional.of(
+            "no vote of "
+                + (awaited.isEmpty() ? "its idempotency key" : awaited.keySet())
+                + " within troupe.tx.vote-timeout");
       }
       return awaited.values().stream()
           .map(Branch::site)

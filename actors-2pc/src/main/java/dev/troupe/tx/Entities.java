@@ -1,8 +1,11 @@
 package dev.troupe.tx;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,13 +27,12 @@ public final class Entities<S, C> {
   private final Function<String, S> initial;
   private final BiFunction<S, C, S> rule;
   private final Supplier<Optional<String>> objection;
-
-  Entities(
-      ActorSystem<?> system, String type, Function<String, S> initial, BiFunction<S, C, S> rule) {
-    this(system, type, initial, rule, Optional::empty);
-  }
+  private final ActorSystem<?> system;
+  private final Supplier<Transactions> client;
+  private final Map<String, EntityTimer> timers = new ConcurrentHashMap<>();
 
   /**
+   * @param client runs the transactions of timers and lists
    * @param objection says why no entity may be used at the moment
    */
   Entities(
@@ -38,7 +40,10 @@ public final class Entities<S, C> {
       String type,
       Function<String, S> initial,
       BiFunction<S, C, S> rule,
+      Supplier<Transactions> client,
       Supplier<Optional<String>> objection) {
+    this.system = system;
+    this.client = client;
     this.objection = objection;
     this.serialization = SerializationExtension.get(system);
     this.type = Site.ofEntity(type, "").name(); // which checks it
@@ -46,7 +51,9 @@ public final class Entities<S, C> {
     this.rule = Objects.requireNonNull(rule);
   }
 
-  /** The entity's state, with the transaction's own changes. */
+  /**
+   * The entity's state, with the transaction's own changes; its first state if it does not exist.
+   */
   public CompletionStage<S> read(Transaction transaction, String entityId) {
     return step(transaction, entityId, null);
   }
@@ -74,7 +81,89 @@ public final class Entities<S, C> {
     return transaction.await(tx -> change(tx, entityId, change));
   }
 
+  /** Whether the entity has been changed, and not been deleted since. */
+  public CompletionStage<Boolean> exists(Transaction transaction, String entityId) {
+    return order(transaction, entityId, EntityOrder.EXISTS);
+  }
+
+  /** Tells that in a blocking body. */
+  public boolean exists(BlockingTransaction transaction, String entityId) {
+    return transaction.await(tx -> exists(tx, entityId));
+  }
+
+  /**
+   * Deletes the entity with its timers, if the transaction commits. A later change begins with the
+   * first state again.
+   *
+   * @return false if there was nothing to delete
+   */
+  public CompletionStage<Boolean> delete(Transaction transaction, String entityId) {
+    return order(transaction, entityId, EntityOrder.DELETE);
+  }
+
+  /** Deletes in a blocking body. */
+  public boolean delete(BlockingTransaction transaction, String entityId) {
+    return transaction.await(tx -> delete(tx, entityId));
+  }
+
+  /**
+   * A page of the ids of the entities that exist, in no order that you can rely on. The pages are
+   * no snapshot: an id is in just one of them if its entity exists from the first call to the last.
+   * A page may have fewer ids than the limit, or none, and yet have a next one.
+   *
+   * @param from empty for the first page, and else the {@link Page#next} of the page before
+   */
+  public CompletionStage<Page<List<String>>> ids(String from, int limit) {
+    return new EntityListing(this, type, client.get()).page(from, limit);
+  }
+
+  /** The committed changes of these entities. */
+  public Feed<S> feed() {
+    return new Feed<>(
+        system,
+        indexes(),
+        Feed.ofEntities(type),
+        change -> change.state() == null ? null : open(change.state()));
+  }
+
+  /**
+   * Names a timer that each of these entities can have, and says what happens when it is due. Call
+   * it at the start of every member. A further call with the name replaces the body.
+   *
+   * @param name 1 to 48 letters, digits, '-' and '_'; the journal has the timers under it
+   */
+  public EntityTimer timer(String name, EntityTimer.Body body) {
+    EntityTimer timer =
+        timers.computeIfAbsent(
+            name, first -> EntityTimer.start(system, this, type, name, body, client.get()));
+    timer.replace(body);
+    return timer;
+  }
+
+  Indexes indexes() {
+    return client.get().indexes();
+  }
+
+  /** Tells whether the order has found what it is about. */
+  CompletionStage<Boolean> order(Transaction transaction, String entityId, EntityOrder order) {
+    return order(transaction, EntityKey.of(entityId), entityId, order);
+  }
+
+  CompletionStage<Boolean> order(
+      Transaction transaction, String key, String entityId, EntityOrder order) {
+    Attempt attempt = attemptOf(transaction);
+    var unused =
+        indexes().require(order.timer() != null ? "a timer" : order.writes() ? "delete" : "exists");
+    return attempt.including(attempt.order(Site.ofEntity(type, key), entityId, order));
+  }
+
   private CompletionStage<S> step(Transaction transaction, String entityId, Payload change) {
+    Attempt attempt = attemptOf(transaction);
+    Site entity = Site.ofEntity(type, EntityKey.of(entityId));
+    return attempt.including(attempt.change(new EntityStep<>(this, entity, entityId, change)));
+  }
+
+  private Attempt attemptOf(Transaction transaction) {
     if (!(transaction instanceof Attempt attempt)) {
       throw new IllegalArgumentException("not the Transaction that `run` has given to the body");
     }
@@ -82,8 +171,7 @@ public final class Entities<S, C> {
     if (why.isPresent()) {
       throw TxException.refused(why.get(), null);
     }
-    Site entity = Site.ofEntity(type, EntityKey.of(entityId));
-    return attempt.including(attempt.change(new EntityStep<>(this, entity, entityId, change)));
+    return attempt;
   }
 
   /** The state is null before its first commit, and the change for a read. */

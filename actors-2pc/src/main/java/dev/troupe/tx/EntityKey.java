@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.Hashes;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An entity's id in a form that addresses, Cluster Sharding and journals all take: short, not
@@ -13,6 +16,11 @@ import java.util.HexFormat;
 final class EntityKey {
   private static final int MOST_CHARACTERS = 160;
   private static final int KEPT_CHARACTERS = 80;
+
+  /** No key has more bytes in UTF-8. */
+  static final int MAX_BYTES = 3 * MOST_CHARACTERS;
+
+  private static final Pattern ESCAPE = Pattern.compile("%(....)");
 
   private EntityKey() {}
 
@@ -29,6 +37,20 @@ final class EntityKey {
     return key.isEmpty() || key.length() > MOST_CHARACTERS
         ? key.substring(0, Math.min(key.length(), KEPT_CHARACTERS)) + "~" + hash(key.toString())
         : key.toString();
+  }
+
+  /** Empty for the key of a long id, which ends in a hash. */
+  static Optional<String> idOf(String key) {
+    if (key.contains("~")) {
+      return Optional.of("").filter(id -> of(id).equals(key));
+    }
+    return Optional.of(
+        ESCAPE
+            .matcher(key)
+            .replaceAll(
+                escape ->
+                    Matcher.quoteReplacement(
+                        String.valueOf((char) HexFormat.fromHexDigits(escape.group(1))))));
   }
 
   private static String hash(String text) {

@@ -29,7 +29,11 @@ final class EntityLock {
     final long since;
     final Ticket ticket;
     int step;
+    EntityContent content;
+
+    /** Is the first state after a read of an entity that does not exist. */
     Payload state;
+
     boolean changed;
     Changed answer;
 
@@ -40,8 +44,8 @@ final class EntityLock {
     }
   }
 
-  /** What a transaction puts to the vote: the next state, or none if it has only read. */
-  record Work(Optional<Payload> next) {}
+  /** What a transaction puts to the vote: the entity after it, or none if it has only read. */
+  record Work(Optional<EntityContent> next) {}
 
   private final TxSetup setup;
   private final Site self;
@@ -81,17 +85,22 @@ final class EntityLock {
 
   /** Gives a free lock to the oldest that waits. A transaction in doubt keeps it. */
   void wake(EntityState state) {
-    if (holder == null && !state.isInDoubt() && !waiting.isEmpty()) {
+    if (canWake(state)) {
       holder = waiting.pollFirstEntry().getValue();
+      holder.content = state.content(holder.first.entityId());
       holder.state = state.committed();
       step(holder.first);
     }
   }
 
+  boolean canWake(EntityState state) {
+    return holder == null && !state.isInDoubt() && !waiting.isEmpty();
+  }
+
   private void step(Change ask) {
     if (ask.step() == holder.step + 1) {
       holder.step++;
-      holder.answer = apply(ask);
+      holder.answer = ask.order() == null ? apply(ask) : obey(ask.order());
     } else if (ask.step() == holder.step && ask.next() != null && holder.answer.unread()) {
       holder.answer = adopt(ask.next(), true);
     }
@@ -105,23 +114,35 @@ final class EntityLock {
     }
   }
 
+  private Changed obey(EntityOrder order) {
+    Optional<EntityContent> next = holder.content.after(order);
+    if (next.isPresent() && order.writes()) {
+      holder.content = next.get();
+      holder.state = next.get().state();
+      holder.changed = true;
+    }
+    return new Changed(holder.ticket, null, null, false, false, next.isPresent());
+  }
+
   private Changed apply(Change ask) {
     try {
       return adopt(rules.after(ask.entityId(), holder.state, ask.change()), ask.change() != null);
     } catch (RuntimeException | AssertionError e) {
       String why = self.id() + " refuses: " + TxException.describe(e);
-      return new Changed(holder.ticket, holder.state, why, true, e instanceof Payload.Unreadable);
+      return new Changed(
+          holder.ticket, holder.state, why, true, e instanceof Payload.Unreadable, false);
     }
   }
 
   private Changed adopt(Payload next, boolean changed) {
     if (next.bytes().length > setup.settings().maxBytes()) {
       String why = self.id() + " refuses: its state would be over the limit troupe.tx.max-bytes";
-      return new Changed(holder.ticket, null, why, false, false);
+      return new Changed(holder.ticket, null, why, false, false, false);
     }
     holder.state = next;
+    holder.content = changed ? holder.content.with(next) : holder.content;
     holder.changed |= changed;
-    return new Changed(holder.ticket, next, null, false, false);
+    return new Changed(holder.ticket, next, null, false, false, false);
   }
 
   /** Ends the work, and frees the lock; empty if the transaction has not had it all the time. */
@@ -129,7 +150,7 @@ final class EntityLock {
     if (!isHeldBy(id) || !holder.ticket.equals(ticket)) {
       return Optional.empty();
     }
-    Work work = new Work(holder.changed ? Optional.of(holder.state) : Optional.empty());
+    Work work = new Work(holder.changed ? Optional.of(holder.content) : Optional.empty());
     abort(id, Ended.IN_ORDER);
     return Optional.of(work);
   }

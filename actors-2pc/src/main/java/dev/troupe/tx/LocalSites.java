@@ -30,13 +30,16 @@ final class LocalSites {
    * @param atStop is given, at the client's first use, what has to begin when the process stops
    */
   LocalSites(
-      ActorSystem<?> system, TxSetup setup, Consumer<Supplier<CompletableFuture<?>>> atStop) {
+      ActorSystem<?> system,
+      TxSetup setup,
+      Supplier<Transactions> connect,
+      Consumer<Supplier<CompletableFuture<?>>> atStop) {
     this.system = system;
     this.setup = setup;
     this.client =
         new Once<>(
             () -> {
-              Transactions connected = Transactions.connect(system, setup);
+              Transactions connected = connect.get();
               atStop.accept(() -> stop(connected));
               return connected;
             });

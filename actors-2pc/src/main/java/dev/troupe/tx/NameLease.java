@@ -93,7 +93,7 @@ final class NameLease implements Hints {
     if (!granted || setup.hasPassed(RENEWAL, askedAt)) {
       Claim claim = new Claim(name, life, granted, ends);
       Caller caller = new Caller(self, setup.now());
-      setup.coordinator().send(setup.network(), new GetTimestamp(caller, true, claim));
+      setup.coordinator().send(setup.network(), new GetTimestamp(caller, true, claim, null));
     }
     return Behaviors.same();
   }

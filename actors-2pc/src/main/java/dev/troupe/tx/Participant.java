@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A table of keys and values that takes part in transactions (§12.3, §12.4).
@@ -51,10 +52,16 @@ public final class Participant {
    */
   private final Map<TxId, Decided> resolved = new TreeMap<>();
 
+  private final Indexes indexes;
+
   private Participant(
-      SiteLog<ParticipantState> log, Site self, Transitions<ParticipantTransaction> transitions) {
+      SiteLog<ParticipantState> log,
+      Site self,
+      Indexes indexes,
+      Transitions<ParticipantTransaction> transitions) {
     this.log = log;
     this.self = self;
+    this.indexes = indexes;
     this.transitions = transitions;
     this.control = new ConcurrencyControl(log, self, this::grant, this::cancel);
     this.unknown = new Unknown(this);
@@ -71,8 +78,15 @@ public final class Participant {
 
   static Behavior<SiteCommand> create(
       TxSetup setup, Site self, Transitions<ParticipantTransaction> transitions) {
-    return SiteActor.create(
-        setup, self, ParticipantState.EMPTY, log -> new Participant(log, self, transitions).role());
+    return Behaviors.setup(
+        context -> {
+          Indexes indexes = new Indexes(context.getSystem(), setup.settings());
+          return SiteActor.create(
+              setup,
+              self,
+              ParticipantState.EMPTY,
+              (log, own) -> new Participant(log, self, indexes, transitions).role());
+        });
   }
 
   private SiteActor.Role role() {
@@ -114,6 +128,15 @@ public final class Participant {
   private boolean admit(TxId id, Caller caller) {
     ParticipantTransaction state = stateOf(id);
     return move(id, state, state.onWork(id, caller)) instanceof Working;
+  }
+
+  /** Adds a commit's rows to the table's feed, with the write that has the commit. */
+  void feed(TxId id, List<TxMessage.Write> writes) {
+    if (indexes.areReady()) {
+      String feed = Feed.ofTable(self);
+      writes.forEach(
+          row -> log.annex(indexes.entry(feed, new Feed.Stored(id, row.key(), null, row.value()))));
+    }
   }
 
   /** Why the transaction may not begin. */

@@ -129,6 +129,7 @@ abstract sealed class ParticipantTransaction {
       if (!writes.isEmpty()) {
         me.control.beforeWriting(writes, ask.timestamp());
         log.record(new CommittedAlone(id, ask.timestamp(), writes));
+        me.feed(id, writes);
       }
       me.control.release(id);
       log.reply(ask.caller(), new Done());
@@ -152,11 +153,13 @@ abstract sealed class ParticipantTransaction {
     /** Answers a Read or a Lock for which nobody is in the way any more. */
     void grant(Request request) {
       Map<String, byte[]> rows = Map.of();
+      int limit = 0;
       if (request instanceof Read read) {
         reads.putIfAbsent(read.range(), me.control.version());
         rows = read.range().in(log.state().rows());
+        limit = read.limit();
       }
-      Answer answer = Sizes.granted(ticket, rows, log.setup.settings());
+      Answer answer = RowPages.granted(ticket, rows, limit, log.setup.settings());
       if (answer instanceof Granted) {
         log.replyAtOnce(request.caller(), answer);
       } else {
@@ -230,6 +233,7 @@ abstract sealed class ParticipantTransaction {
       TxId id = vote.id();
       if (commit) {
         me.control.beforeWriting(vote.writes(), vote.timestamp());
+        me.feed(id, vote.writes());
       }
       log.recordLazily(new Finished(id, commit, byOperator));
       if (byOperator) {

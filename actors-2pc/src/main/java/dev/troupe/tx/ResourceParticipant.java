@@ -242,7 +242,7 @@ public final class ResourceParticipant {
   }
 
   private void askForIdentity() {
-    tell(new GetTimestamp(new Caller(address, 0), true, null));
+    tell(new GetTimestamp(new Caller(address, 0), true, null, null));
   }
 
   private void onIdentity(Answer answer) {
@@ -324,7 +324,7 @@ public final class ResourceParticipant {
       }
       move(new Working(this, id, client));
     }
-    return new Granted(open.get(id).ticket, Map.of());
+    return new Granted(open.get(id).ticket, Map.of(), null);
   }
 
   /** A Commit proves whose the branch is, whatever its mark, and whether or not it was listed. */

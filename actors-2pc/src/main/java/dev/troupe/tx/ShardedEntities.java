@@ -1,22 +1,12 @@
 package dev.troupe.tx;
 
-import com.typesafe.config.Config;
-import dev.troupe.cluster.ClusterNode;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
-import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
-import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
 /**
- * Starts entities of Cluster Sharding that take part in transactions. No other class of this module
- * needs {@code pekko-cluster-sharding-typed}.
+ * Starts entities of Cluster Sharding that take part in transactions. Only they need {@code
+ * pekko-cluster-sharding-typed}.
  */
 public final class ShardedEntities {
   private ShardedEntities() {}
@@ -40,36 +30,6 @@ public final class ShardedEntities {
       String type,
       Function<String, S> initial,
       BiFunction<S, C, S> rule) {
-    ActorSystem<?> system = Adapter.toTyped(provider.classicSystem());
-    EntityTypes types = EntityTypes.ID.of(system);
-    Entities<S, C> entities = new Entities<>(system, type, initial, rule, types::disagreement);
-    int shards = settings(system).numberOfShards();
-    return types.start(type, initial, rule, shards, () -> start(system, type, entities));
-  }
-
-  private static <S, C> Entities<S, C> start(
-      ActorSystem<?> system, String type, Entities<S, C> entities) {
-    TxNode node = TxNode.get(system);
-    ClusterNode.get(system).openMastersJournal();
-    DeathWatchRepair.start(system);
-    Entity<SiteCommand, ShardingEnvelope<SiteCommand>> entity =
-        Entity.of(
-            EntityTypeKey.create(SiteCommand.class, Site.actor(type)),
-            context ->
-                EntityParticipant.create(
-                    node.setup(), Site.ofEntity(type, context.getEntityId()), entities));
-    ActorRef<ShardingEnvelope<SiteCommand>> region =
-        ClusterSharding.get(system).init(entity.withSettings(settings(system)));
-    node.routes()
-        .addEntities(type, (key, message) -> region.tell(new ShardingEnvelope<>(key, message)));
-    return entities;
-  }
-
-  private static ClusterShardingSettings settings(ActorSystem<?> system) {
-    Config config = system.settings().config();
-    return ClusterShardingSettings.fromConfig(
-        config
-            .getConfig("troupe.tx.sharding")
-            .withFallback(config.getConfig("pekko.cluster.sharding")));
+    return TxNode.get(provider).host().entities(type, initial, rule);
   }
 }

@@ -15,7 +15,7 @@ public record Site(String name, List<Address> hosts) implements KryoMessage {
   /** The node in the address of an entity, which Cluster Sharding finds. No node has this name. */
   static final String ENTITIES = "@entities";
 
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,48}");
+  static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,48}");
 
   public Site {
     if (!NAME.matcher(name).matches() || hosts.isEmpty()) {
@@ -41,9 +41,14 @@ public record Site(String name, List<Address> hosts) implements KryoMessage {
     return hosts.get(0).node().equals(ENTITIES);
   }
 
+  /** Of an entity. */
+  String key() {
+    return hosts.get(0).host();
+  }
+
   /** Tells it from all other sites: its name, which the entities of one type share, and its key. */
   String id() {
-    return isEntity() ? name + "/" + hosts.get(0).host() : name;
+    return isEntity() ? name + "/" + key() : name;
   }
 
   /** The name at the network, and the persistence id. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -32,6 +31,11 @@ final class SiteActor<S extends SiteState<S>> {
   record Role(
       Consumer<TxMessage> onMessage, BooleanSupplier isIdle, Runnable onTick, Runnable onStop) {}
 
+  /** Makes the role of one life, which may send messages to itself from any thread. */
+  interface Roles<S extends SiteState<S>> {
+    Role apply(SiteLog<S> log, Consumer<TxMessage> self);
+  }
+
   private enum Signal implements SiteCommand {
     TICK,
     FLUSH,
@@ -47,7 +51,7 @@ final class SiteActor<S extends SiteState<S>> {
   private final TimerScheduler<SiteCommand> timers;
   private final TxSetup setup;
   private final String name;
-  private final Function<SiteLog<S>, Role> roles;
+  private final Roles<S> roles;
   private final ActorRef<SiteJournal.Write<S>> journal;
 
   /** More than one only if they are large. */
@@ -64,7 +68,7 @@ final class SiteActor<S extends SiteState<S>> {
       TxSetup setup,
       String name,
       S empty,
-      Function<SiteLog<S>, Role> roles) {
+      Roles<S> roles) {
     ActorRef<SiteCommand> own = context.getSelf();
     this.self = own;
     this.timers = timers;
@@ -80,7 +84,7 @@ final class SiteActor<S extends SiteState<S>> {
 
   /** Each life is a child of its own, so that no answer of the journal reaches the next. */
   static <S extends SiteState<S>> Behavior<SiteCommand> create(
-      TxSetup setup, Site site, S empty, Function<SiteLog<S>, Role> roles) {
+      TxSetup setup, Site site, S empty, Roles<S> roles) {
     String name = Site.actor(site.name());
     Behavior<SiteCommand> life =
         Behaviors.setup(
@@ -114,7 +118,7 @@ final class SiteActor<S extends SiteState<S>> {
   @SuppressWarnings("unchecked") // its own journal has sent it
   private Behavior<SiteCommand> onRecovered(Recovered recovered) {
     log = new SiteLog<>(setup, (S) recovered.state());
-    role = roles.apply(log);
+    role = roles.apply(log, self::tell);
     setup.registerUnconfirmed(name, TxMessage.class, self);
     timers.startTimerWithFixedDelay(Signal.TICK, setup.settings().resendInterval());
     return onTick();
@@ -126,7 +130,7 @@ final class SiteActor<S extends SiteState<S>> {
       log.hurry(); // or a restart just after the last transaction would find it unfinished
     }
     bytes += Sizes.ofWritesIn(message);
-    if (bytes >= MOST_BYTES) {
+    if (bytes + log.annexBytes() >= MOST_BYTES) {
       bytes = 0;
       log.hurry();
       if (log.mustWrite()) {
@@ -172,7 +176,8 @@ final class SiteActor<S extends SiteState<S>> {
   private void write(Batch<S> batch) {
     writing.add(batch);
     journal.tell(
-        new SiteJournal.Write<>(batch.events(), batch.after(), () -> self.tell(Signal.WRITTEN)));
+        new SiteJournal.Write<>(
+            batch.events(), batch.annex(), batch.after(), () -> self.tell(Signal.WRITTEN)));
   }
 
   private Behavior<SiteCommand> onStop() {

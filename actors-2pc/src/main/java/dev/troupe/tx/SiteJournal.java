@@ -2,9 +2,11 @@ package dev.troupe.tx;
 
 import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.StashGuard;
+import dev.troupe.replicated.index.Annex;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.pekko.persistence.typed.EventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -24,10 +26,11 @@ final class SiteJournal<S extends SiteState<S>>
   /**
    * @param after the state with these events
    */
-  record Write<S>(List<TxEvent> events, S after, Runnable onDurable) {}
+  record Write<S>(List<TxEvent> events, Annex annex, S after, Runnable onDurable) {}
 
   private final TxSetup setup;
   private final S empty;
+  private final AnnexAdapter annexes = new AnnexAdapter();
   private final Consumer<S> onRecovered;
 
   /** Null during the replay. Pekko takes a snapshot only after all events of a write. */
@@ -65,6 +68,7 @@ final class SiteJournal<S extends SiteState<S>>
   public CommandHandler<Write<S>, TxEvent, S> commandHandler() {
     return (before, write) -> {
       written = write.after();
+      annexes.attach(write.annex());
       return Effect().persist(write.events()).thenRun(() -> write.onDurable().run());
     };
   }
@@ -77,6 +81,11 @@ final class SiteJournal<S extends SiteState<S>>
   @Override
   public SignalHandler<S> signalHandler() {
     return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), onRecovered).build();
+  }
+
+  @Override
+  public EventAdapter<TxEvent, ?> eventAdapter() {
+    return annexes;
   }
 
   @Override

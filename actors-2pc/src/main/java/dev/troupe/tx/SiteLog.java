@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.replicated.index.Annex;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Reply;
@@ -22,9 +23,10 @@ final class SiteLog<S extends SiteState<S>> {
 
   /**
    * @param events may be none
+   * @param annex goes with them; null if there is none
    * @param after the state with these events
    */
-  record Batch<S>(List<TxEvent> events, S after, List<Runnable> letters) {
+  record Batch<S>(List<TxEvent> events, Annex annex, S after, List<Runnable> letters) {
     void send() {
       letters.forEach(Runnable::run);
     }
@@ -37,6 +39,9 @@ final class SiteLog<S extends SiteState<S>> {
   /** They wait for the lazy events, too. */
   private final List<Runnable> acks = new ArrayList<>();
 
+  private final List<Annex.Row> rows = new ArrayList<>();
+  private final List<Annex.Entry> entries = new ArrayList<>();
+  private long annexBytes;
   private boolean mustWrite;
 
   /** Until its start is durable, the next life would give out the same tickets. */
@@ -67,6 +72,26 @@ final class SiteLog<S extends SiteState<S>> {
   void recordLazily(TxEvent event) {
     state = state.after(event, setup.settings());
     events.add(event);
+  }
+
+  /** Goes with the write that has the events of the same message. */
+  void annex(Annex.Row row) {
+    rows.add(row);
+    annexBytes += Sizes.of(row.key(), row.value());
+  }
+
+  void annex(Annex.Entry entry) {
+    entries.add(entry);
+    annexBytes += Sizes.of(entry.feed(), entry.bytes());
+  }
+
+  long annexBytes() {
+    return annexBytes;
+  }
+
+  /** Runs in the site's actor, when what was just recorded is durable. */
+  void afterWrite(Runnable action) {
+    letters.add(action);
   }
 
   /** The next batch takes the lazy events, too. */
@@ -135,8 +160,15 @@ final class SiteLog<S extends SiteState<S>> {
 
   /** Its letters may leave only after the events of all earlier batches are durable, too. */
   Batch<S> nextBatch() {
-    Batch<S> batch = new Batch<>(mustWrite ? events : List.of(), state, letters);
+    Annex annex =
+        mustWrite && annexBytes > 0
+            ? new Annex(null, List.copyOf(rows), List.copyOf(entries))
+            : null;
+    Batch<S> batch = new Batch<>(mustWrite ? events : List.of(), annex, state, letters);
     if (mustWrite) {
+      rows.clear();
+      entries.clear();
+      annexBytes = 0;
       letters.addAll(acks);
       acks.clear();
       events = new ArrayList<>();

@@ -1,15 +1,8 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxException.Reason;
-import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Branch;
 import dev.troupe.tx.TxMessage.CommitAlone;
-import dev.troupe.tx.TxMessage.Granted;
 import dev.troupe.tx.TxMessage.Prepare;
-import dev.troupe.tx.TxMessage.Refused;
-import dev.troupe.tx.TxMessage.Ticket;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** What rows take in a message, at most. */
 final class Sizes {
@@ -41,16 +34,7 @@ final class Sizes {
         : branch.writes().stream().mapToLong(write -> of(write.key(), write.value())).sum();
   }
 
-  /** A copy of the rows, unless they are too many for an answer. */
-  static Answer granted(Ticket ticket, Map<String, byte[]> rows, TxSettings settings) {
-    long bytes = 0;
-    for (Map.Entry<String, byte[]> row : rows.entrySet()) {
-      bytes += of(row.getKey(), row.getValue());
-      if (bytes > settings.maxBytes()) {
-        return new Refused(
-            Reason.TOO_LARGE, "the rows of one read are over the limit troupe.tx.max-bytes");
-      }
-    }
-    return new Granted(ticket, new LinkedHashMap<>(rows));
+  static long of(TxMessage.Keyed keyed) {
+    return of(keyed.key(), keyed.result() == null ? null : keyed.result().bytes());
   }
 }

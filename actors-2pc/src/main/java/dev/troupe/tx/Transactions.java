@@ -5,15 +5,18 @@ import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Done;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Granted;
+import dev.troupe.tx.TxMessage.Keyed;
 import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Listed;
 import dev.troupe.tx.TxMessage.ReadAt;
 import dev.troupe.tx.TxMessage.Resolve;
 import dev.troupe.tx.TxMessage.Ticket;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +27,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +44,17 @@ public final class Transactions {
   private final BodyThreads threads;
   private final Semaphore room;
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private final Indexes indexes;
+
+  /** Keeps the keys of applications apart that share a coordinator. */
+  private final String application;
+
   private volatile boolean stopping;
 
-  private Transactions(ActorSystem<?> system, TxSetup setup, BodyThreads threads) {
+  private Transactions(
+      ActorSystem<?> system, TxSetup setup, BodyThreads threads, String application) {
+    this.application = application;
+    this.indexes = new Indexes(system, setup.settings());
     String name = "client-" + Long.toHexString(setup.random().nextLong());
     this.system = system;
     this.setup = setup;
@@ -57,13 +69,23 @@ public final class Transactions {
 
   /** One serves a whole process, for as long as its ActorSystem lives. */
   public static Transactions connect(ActorSystem<?> system, TxSetup setup) {
-    return connect(system, setup, BodyThreads.of(system, setup.settings().maxTransactions()));
+    return connect(
+        system, setup, BodyThreads.of(system, setup.settings().maxTransactions()), system.name());
   }
 
-  static Transactions connect(ActorSystem<?> system, TxSetup setup, BodyThreads threads) {
-    Transactions client = new Transactions(system, setup, threads);
+  static Transactions connect(
+      ActorSystem<?> system, TxSetup setup, BodyThreads threads, String application) {
+    Transactions client = new Transactions(system, setup, threads, application);
     system.classicSystem().registerOnTermination(client::failAll);
     return client;
+  }
+
+  TxSetup setup() {
+    return setup;
+  }
+
+  Indexes indexes() {
+    return indexes;
   }
 
   /** Takes no further transactions; the stage completes when those under way have ended. */
@@ -90,7 +112,7 @@ public final class Transactions {
    *     troupe.tx.commit-timeout} is over; or what the body has thrown, or a {@link TxException}
    */
   public <T> CompletionStage<T> runBlocking(BlockingTransaction.Body<T> body) {
-    return retried(blocking(body), TxResult::value);
+    return retried(attempts(blocking(body)), TxResult::value);
   }
 
   /**
@@ -103,9 +125,47 @@ public final class Transactions {
     return retried(attempts(attempt -> attempt.play(body)), TxResult::value);
   }
 
+  /**
+   * Is {@link #runBlocking} with an idempotency key. Once a transaction has committed with the key,
+   * a call with it changes nothing and gives that one's result, for {@code troupe.tx.keep-keys}. So
+   * you may repeat the call after any failure, also after {@link Reason#UNKNOWN_OUTCOME}.
+   *
+   * @param key any text that is not empty, and that you use for no other request
+   * @param body its result is null, or has a serializer in {@code
+   *     pekko.actor.serialization-bindings}
+   */
+  public <T> CompletionStage<T> runBlocking(String key, BlockingTransaction.Body<T> body) {
+    return once(key, blocking(body));
+  }
+
+  /**
+   * Is {@link #run} with an idempotency key, as {@link #runBlocking(String,
+   * BlockingTransaction.Body)} has it.
+   */
+  public <T> CompletionStage<T> run(String key, Function<Transaction, CompletionStage<T>> body) {
+    return once(key, attempt -> attempt.play(body));
+  }
+
+  private <T> CompletionStage<T> once(String text, Function<Attempt, CompletionStage<T>> body) {
+    if (text.isEmpty()) {
+      throw new IllegalArgumentException("an idempotency key is not empty");
+    }
+    IdempotencyKey key =
+        new IdempotencyKey(
+            EntityKey.of(application + "/" + text),
+            indexes.settings.keepKeys(),
+            calls,
+            SerializationExtension.get(system));
+    BiFunction<TxId, Long, CompletionStage<TxResult<T>>> attempts = attempts(body, key::with);
+    return retried(
+        (id, deadline) ->
+            key.once(deadline, () -> attempts.apply(id, deadline).thenApply(TxResult::value)),
+        Function.identity());
+  }
+
   /** Is {@link #runBlocking}, and also tells which databases and resources have yet to commit. */
   public <T> CompletionStage<TxResult<T>> commitBlocking(BlockingTransaction.Body<T> body) {
-    return retried(blocking(body), Function.identity());
+    return retried(attempts(blocking(body)), Function.identity());
   }
 
   /** Is {@link #run}, and also tells which databases and resources have yet to commit. */
@@ -113,19 +173,25 @@ public final class Transactions {
     return retried(attempts(attempt -> attempt.play(body)), Function.identity());
   }
 
-  private <T> BiFunction<TxId, Long, CompletionStage<TxResult<T>>> blocking(
-      BlockingTransaction.Body<T> body) {
+  private <T> Function<Attempt, CompletionStage<T>> blocking(BlockingTransaction.Body<T> body) {
     Duration limit = setup.settings().timeLimit().plus(margin());
-    return attempts(attempt -> BlockingTransaction.play(body, attempt, threads, limit));
+    return attempt -> BlockingTransaction.play(body, attempt, threads, limit);
   }
 
   private <T> BiFunction<TxId, Long, CompletionStage<TxResult<T>>> attempts(
       Function<Attempt, CompletionStage<T>> body) {
+    return attempts(body, result -> null);
+  }
+
+  private <T> BiFunction<TxId, Long, CompletionStage<TxResult<T>>> attempts(
+      Function<Attempt, CompletionStage<T>> body, Function<T, Keyed> keyed) {
     return (id, deadline) -> {
       Attempt attempt = new Attempt(calls, id, deadline, this::afterAMoment);
       return within(deadline, () -> body.apply(attempt), attempt::whyLate)
           .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
-          .thenCompose(value -> attempt.commit().thenApply(left -> committed(id, value, left)))
+          .thenCompose(
+              value ->
+                  attempt.commit(keyed.apply(value)).thenApply(left -> committed(id, value, left)))
           .whenComplete(
               (result, failure) -> Optional.ofNullable(failure).ifPresent(any -> attempt.cancel()));
     };
@@ -184,11 +250,28 @@ public final class Transactions {
   }
 
   private Reads snapshot(long timestamp, long deadline) {
-    return (site, from, to) -> {
-      KeyRange range = new KeyRange(from, to);
-      return calls
-          .ask(site, deadline, Granted.class, caller -> new ReadAt(caller, timestamp, range))
-          .thenApply(granted -> SiteCalls.copy(granted.rows()));
+    return new Reads() {
+      @Override
+      public CompletionStage<SortedMap<String, byte[]>> scan(Site table, String from, String to) {
+        return page(table, new KeyRange(from, to), 0).thenApply(Page::items);
+      }
+
+      @Override
+      public CompletionStage<Page<SortedMap<String, byte[]>>> scan(
+          Site table, String from, String to, int limit) {
+        return page(table, new KeyRange(from, to), RowPages.checked(limit));
+      }
+
+      private CompletionStage<Page<SortedMap<String, byte[]>>> page(
+          Site table, KeyRange range, int limit) {
+        return calls
+            .ask(
+                table,
+                deadline,
+                Granted.class,
+                caller -> new ReadAt(caller, timestamp, range, limit))
+            .thenApply(granted -> RowPages.of(granted, Collections.emptySortedMap(), limit));
+      }
     };
   }
 

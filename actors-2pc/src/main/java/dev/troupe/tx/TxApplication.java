@@ -45,6 +45,7 @@ public final class TxApplication {
         new LocalSites(
             system,
             setup,
+            () -> Transactions.connect(system, setup),
             stop ->
                 CoordinatedShutdown.get(system)
                     .addTask(

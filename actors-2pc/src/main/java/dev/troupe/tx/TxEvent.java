@@ -68,6 +68,16 @@ sealed interface TxEvent extends KryoMessage {
   /** Before it says Yes: its state if the transaction commits. */
   record EntityPrepared(TxId id, Payload next) implements TxEvent {}
 
+  /**
+   * Takes the place of {@link EntityPrepared} from the cluster version 7 on. Once it has committed,
+   * the journal keeps no earlier event.
+   *
+   * @param generation of the entity's stream
+   * @param sequence this event's number
+   */
+  record EntityVoted(TxId id, long generation, long sequence, EntityContent next)
+      implements TxEvent {}
+
   /** Changes nothing. The journal takes it only from an incarnation that has seen every event. */
   record Confirmed() implements TxEvent {}
 }

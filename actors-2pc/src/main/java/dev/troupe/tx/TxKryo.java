@@ -76,5 +76,14 @@ public final class TxKryo implements KryoModule {
     table.add(594, EntityState.class);
     table.add(595, TxMessage.Claim.class);
     table.add(596, TxMessage.NameHeld.class);
+    table.add(597, TxMessage.Recalled.class);
+    table.add(598, TxMessage.Keyed.class);
+    table.add(599, TxEvent.EntityVoted.class);
+    table.add(600, EntityContent.class);
+    table.add(601, EntityContent.Timer.class);
+    table.add(602, EntityOrder.class);
+    table.add(603, EntityOrder.Kind.class);
+    table.add(604, EntityIndexRules.Label.class);
+    table.add(605, Feed.Stored.class);
   }
 }

@@ -38,16 +38,24 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
 
   // ---- working (§12.2): client and participant
 
-  /** Locks, or notes, a range that is read. With {@code forUpdate} it is one key. */
-  record Read(Caller caller, TxId id, KeyRange range, boolean forUpdate) implements Request {}
+  /**
+   * Locks, or notes, a range that is read. With {@code forUpdate} it is one key.
+   *
+   * @param limit the most rows of a page; 0 asks for all rows
+   */
+  @Growing
+  record Read(Caller caller, TxId id, KeyRange range, boolean forUpdate, int limit)
+      implements Request {}
 
   /** Locks the keys that will be written. A resource is enlisted without any. */
   record Lock(Caller caller, TxId id, List<String> keys) implements Request {}
 
-  /** The ticket is null for a snapshot. */
-  record Granted(Ticket ticket, Map<String, byte[]> rows) implements Answer {}
+  /** The ticket is null for a snapshot. {@code next} is the first key behind a page, or null. */
+  @Growing
+  record Granted(Ticket ticket, Map<String, byte[]> rows, String next) implements Answer {}
 
-  record ReadAt(Caller caller, long timestamp, KeyRange range) implements Request {}
+  @Growing
+  record ReadAt(Caller caller, long timestamp, KeyRange range, int limit) implements Request {}
 
   /**
    * Locks an entity, and works out its next state. A client sends each step after the answer to the
@@ -56,9 +64,17 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    * @param step 1 for the transaction's first at this entity
    * @param change null to read
    * @param next null, unless this repeats a step that the entity could not read, with its result
+   * @param order null, unless it stands in the place of a read
    */
   @Growing
-  record Change(Caller caller, TxId id, int step, String entityId, Payload change, Payload next)
+  record Change(
+      Caller caller,
+      TxId id,
+      int step,
+      String entityId,
+      Payload change,
+      Payload next,
+      EntityOrder order)
       implements Request {}
 
   /**
@@ -66,9 +82,16 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    *
    * @param showsState a refusal comes with the state before the step, null if there is none yet
    * @param unread the entity's version of the application cannot read the change or the state
+   * @param found whether an order has found what it is about
    */
   @Growing
-  record Changed(Ticket ticket, Payload state, String refusal, boolean showsState, boolean unread)
+  record Changed(
+      Ticket ticket,
+      Payload state,
+      String refusal,
+      boolean showsState,
+      boolean unread,
+      boolean found)
       implements Answer {}
 
   /**
@@ -86,13 +109,21 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
    *
    * @param identify asks for the {@link Identity} instead
    * @param claim null, or else the Identity also grants this claim
+   * @param recall null, or else an idempotency key, for which it asks for {@link Recalled} instead
    */
   @Growing
-  record GetTimestamp(Caller caller, boolean identify, Claim claim) implements Request {
+  record GetTimestamp(Caller caller, boolean identify, Claim claim, String recall)
+      implements Request {
     GetTimestamp(Caller caller) {
-      this(caller, false, null);
+      this(caller, false, null, null);
     }
   }
+
+  /** What the transaction that has committed with a key has returned; that may be null. */
+  record Recalled(boolean committed, Payload result) implements Answer {}
+
+  /** An idempotency key, with what a repeat is told. */
+  record Keyed(String key, Payload result, long keepMillis) implements KryoMessage {}
 
   /**
    * Asks for the lease on an application's name.
@@ -121,9 +152,21 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   record Write(String key, byte[] value) implements KryoMessage {}
 
   /** What a transaction does at one participant. */
-  record Branch(Site site, Ticket ticket, List<Write> writes) implements KryoMessage {}
+  record Branch(Site site, Ticket ticket, List<Write> writes) implements KryoMessage {
+    /** An entity has no rows, so one without a key and a value says that it is only read. */
+    static Branch readOnly(Site entity, Ticket ticket) {
+      return new Branch(entity, ticket, List.of(new Write("", null)));
+    }
 
-  record Decide(Caller caller, TxId id, Ticket ticket, List<Branch> branches) implements Request {}
+    boolean mayChangeEntity() {
+      return site.isEntity() && writes.isEmpty();
+    }
+  }
+
+  /** {@code keyed} may be null. */
+  @Growing
+  record Decide(Caller caller, TxId id, Ticket ticket, List<Branch> branches, Keyed keyed)
+      implements Request {}
 
   /** For the only participant, which decides by itself. */
   record CommitAlone(Caller caller, TxId id, long timestamp, Branch branch) implements Request {}

@@ -4,20 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.NodeExtensionId;
-import dev.troupe.net.MastersJournal;
-import dev.troupe.net.NodeClock;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.sql.XADataSource;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 
 /**
@@ -28,33 +22,35 @@ public final class TxNode implements Extension {
   static final String ROLE = "tx";
   static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
 
-  private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::new);
+  private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::onCluster);
   private static final String TABLES = "troupe.tx.tables";
 
   /** It fits a site's name, with that of a resource. */
   private static final Pattern SHORT_NODE_NAME = Pattern.compile("[A-Za-z0-9.-]{1,23}");
 
-  private final ClusterNode node;
+  private final ActorSystem<?> system;
   private final Map<String, Site> tables;
-  private final MemberRoutes routes;
-  private final TxSetup setup;
+  private final TxHost host;
   private final LocalSites sites;
 
-  private TxNode(ActorSystem<?> system) {
-    Config config = system.settings().config();
-    TxSettings settings = TxSettings.of(config).on(MastersJournal.of(system));
-    this.tables = tables(config);
-    this.node = ClusterNode.get(system);
-    MemberHints hints = new MemberHints();
-    node.directory().subscribe(hints::onChange);
-    this.routes = new MemberRoutes(node);
-    SiteNetwork network = new SiteNetwork(node.network(), routes::send, hints);
-    this.setup =
-        new TxSetup(settings, network, NodeClock.system(), new SecureRandom(), COORDINATOR);
-    this.sites = new LocalSites(system, setup, stop -> node.atStop(() -> stop.get().join()));
-    host(COORDINATOR, Coordinator::create);
-    tables.values().forEach(table -> host(table, own -> Participant.create(own, table)));
-    node.announce(ROLE);
+  private TxNode(ActorSystem<?> system, TxHost host) {
+    this.system = system;
+    this.tables = tables(system.settings().config());
+    this.host = host;
+    this.sites = host.sites();
+    host.host(COORDINATOR, Coordinator::create);
+    tables.values().forEach(table -> host.host(table, own -> Participant.create(own, table)));
+    host.announce();
+  }
+
+  private static TxNode onCluster(ActorSystem<?> system) {
+    var unused = tables(system.settings().config()); // a wrong name starts no member
+    return new TxNode(system, new ClusterHost(system));
+  }
+
+  /** Comes before anything calls {@link #get}. */
+  static TxNode start(ActorSystem<?> system, TxHost host) {
+    return ID.start(system, same -> new TxNode(system, host));
   }
 
   /**
@@ -91,6 +87,17 @@ public final class TxNode implements Extension {
   }
 
   /**
+   * The committed changes of a table's rows.
+   *
+   * @throws IllegalArgumentException unless {@code troupe.tx.tables} lists it
+   */
+  public Feed<byte[]> feed(String table) {
+    host.openJournal();
+    return new Feed<>(
+        system, transactions().indexes(), Feed.ofTable(table(table)), Feed.Stored::value);
+  }
+
+  /**
    * Starts a participant on this node for a resource. Call it at each start of the node, which
    * alone can end what the resource has prepared.
    *
@@ -112,7 +119,7 @@ public final class TxNode implements Extension {
   }
 
   private Site ownSite(String name) {
-    Site site = resourceOn(node.name(), name);
+    Site site = resourceOn(host.name(), name);
     if (tables.containsKey(site.name())) {
       throw LocalSites.startedBefore(site);
     }
@@ -131,12 +138,8 @@ public final class TxNode implements Extension {
     return MemberRoutes.onMember(LocalSites.siteName(name, ofNode), member);
   }
 
-  TxSetup setup() {
-    return setup;
-  }
-
-  MemberRoutes routes() {
-    return routes;
+  TxHost host() {
+    return host;
   }
 
   private static Map<String, Site> tables(Config config) {
@@ -152,9 +155,5 @@ public final class TxNode implements Extension {
       throw new ConfigException.BadValue(TABLES, "no table may be called " + COORDINATOR.name());
     }
     return all;
-  }
-
-  private void host(Site site, Function<TxSetup, Behavior<SiteCommand>> behavior) {
-    node.masters().host(ROLE, Site.actor(site.name()), ReplicatedSite.confirmed(setup, behavior));
   }
 }

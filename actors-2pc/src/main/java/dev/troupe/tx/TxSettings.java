@@ -44,7 +44,9 @@ public record TxSettings(
 
   /** Throws a {@link ConfigException} that names the key of a bad value. */
   public static TxSettings of(Config config) {
-    XaPool.Settings.of(config); // a participant reads it later, where nobody would see the failure
+    IndexSettings.of(config);
+    XaPool.Settings.of(
+        config); // a participant reads both later, where nobody would see the failure
     return new TxSettings(
         choice(config, "concurrency", Concurrency.values()),
         choice(config, "deadlocks", Deadlocks.values()),

@@ -3,6 +3,7 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.serialization.Serialization;
@@ -26,7 +27,12 @@ class EntitiesTest {
     for (Object none : new Object[] {null, new Object()}) {
       var entities =
           new Entities<Object, String>(
-              system, "seats", id -> none, (state, guest) -> state + guest);
+              system,
+              "seats",
+              id -> none,
+              (state, guest) -> state + guest,
+              () -> null,
+              Optional::empty);
       String after =
           entities.after("a", null, Payload.of(serialization, "ada")).open(serialization);
       assertThat(after).isEqualTo(none + "ada");
@@ -38,7 +44,8 @@ class EntitiesTest {
     Serialization serialization = SerializationExtension.get(system);
     byte[] shared = {7};
     var entities =
-        new Entities<byte[], Integer>(system, "counters", id -> shared, EntitiesTest::increment);
+        new Entities<byte[], Integer>(
+            system, "counters", id -> shared, EntitiesTest::increment, () -> null, Optional::empty);
 
     assertThat(entities.after("a", null, Payload.of(serialization, 0)).bytes()).containsExactly(8);
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.troupe.company.Cli;
+import dev.troupe.raft.version.ClusterVersion;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import dev.troupe.tx.TxId;
@@ -57,7 +58,22 @@ final class Application {
     }
     try (BoxOffice office = new BoxOffice(top.resolve(FOLDER), port)) {
       check(office, EARLY, LATE, DECIDED, UNDECIDED);
+      checkListAndDeletion(office);
     }
+  }
+
+  private static void checkListAndDeletion(BoxOffice office) {
+    var seats = office.seats();
+    Await.until(
+        "the cluster version rises",
+        () -> ClusterVersion.get(office.system()).whyBehind().isEmpty());
+    assertThat(seats.ids("", 9).toCompletableFuture().join().items())
+        .containsExactlyInAnyOrder(EARLY, LATE, DECIDED, UNDECIDED);
+
+    office.node().transactions().run(tx -> seats.delete(tx, EARLY)).toCompletableFuture().join();
+
+    assertThat(seats.ids("", 9).toCompletableFuture().join().items())
+        .containsExactlyInAnyOrder(LATE, DECIDED, UNDECIDED);
   }
 
   /** The single timers fell due while the archive lay on disk, and the repeating one goes on. */

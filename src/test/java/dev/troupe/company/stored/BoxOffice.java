@@ -210,6 +210,18 @@ public final class BoxOffice implements AutoCloseable {
     return await(printer.committed);
   }
 
+  Entities<Buyer, Buyer> seats() {
+    return seats;
+  }
+
+  TxNode node() {
+    return node;
+  }
+
+  ActorSystem<Void> system() {
+    return system;
+  }
+
   Alarms alarms() throws Exception {
     return await(alarms.ask(new Read(), LIMIT));
   }

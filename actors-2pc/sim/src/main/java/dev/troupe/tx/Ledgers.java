@@ -81,7 +81,7 @@ final class Ledgers {
             manager,
             setup.coordinator(),
             xa,
-            Transactions.connect(system, setup, world.bodyThreads)));
+            Transactions.connect(system, setup, world.bodyThreads, node)));
   }
 
   /** Lets each application run a transaction soon. */

@@ -3,7 +3,7 @@ package dev.troupe.tx;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The number of what {@link SimSharding} sends. */
+/** The number of what {@link SimRegions} sends. */
 final class SimShardingKryo implements KryoModule {
   private static final int ID = 9540;
 
@@ -19,6 +19,6 @@ final class SimShardingKryo implements KryoModule {
 
   @Override
   public void register(KryoTable table) {
-    table.add(ID, SimSharding.Envelope.class);
+    table.add(ID, SimRegions.Envelope.class);
   }
 }

@@ -37,9 +37,8 @@ public final class TxDatabase implements Database {
         ((seed & 2) == 0 ? "" : TxWorld.ON_GROUP)
             + ((seed & 4) == 0 ? "" : "troupe.tx.concurrency = optimistic\n")
             + ((seed & 8) == 0 ? "" : "troupe.tx.deadlocks = detect\n")
-            + ((seed & 16) == 0
-                ? ""
-                : "troupe.tx { kept-outcomes = 1, old-version-bytes = 600 }\n");
+            + ((seed & 16) == 0 ? "" : "troupe.tx { kept-outcomes = 1, old-version-bytes = 600 }\n")
+            + ((seed & 192) == 192 ? "troupe.hold-cluster-version = on\n" : "");
     world =
         new TxWorld(
             seed,
@@ -68,7 +67,7 @@ public final class TxDatabase implements Database {
   public Optional<JournalStalls> stalls() {
     List<String> actors =
         List.of(
-            Site.actor(world.coordinator.name()), Site.actor(world.a.name()), SimSharding.REGION);
+            Site.actor(world.coordinator.name()), Site.actor(world.a.name()), SimRegions.REGION);
     return Optional.of(
         new JournalStalls(world.sim, SimulatedGroup.MEMBERS, actors, JournalStalls.SMALL_FLOOD));
   }

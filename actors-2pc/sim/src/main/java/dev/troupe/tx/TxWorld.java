@@ -37,7 +37,7 @@ final class TxWorld extends World {
       "troupe.tx { journal-plugin = troupe.replicated.journal, snapshot-plugin = troupe.replicated.snapshot-store }\n";
 
   private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
-  private static final String USUAL =
+  static final String USUAL =
       """
       troupe.kryo.modules.tx-sim = "dev.troupe.tx.SimShardingKryo"
       troupe.replicated.part-bytes = 64 KiB
@@ -117,20 +117,19 @@ final class TxWorld extends World {
             node.random(),
             coordinator);
     networks.put(node.nodeName(), network);
-    clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup, bodyThreads));
+    clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup, bodyThreads, ""));
     setups.put(node.nodeName(), setup);
     ledgers.start(root, node.nodeName(), setup);
     if (onGroup) {
-      sharding.start(root, node.nodeName(), setup);
+      group.start(root, node);
+      sharding.start(root, node.nodeName(), setup, clients.get(node.nodeName()));
     }
     if (node.nodeName().equals(CLIENT)) {
       resource.working.clear();
       root.spawnAnonymous(ResourceParticipant.create(setup, outside, resource));
       return;
     }
-    if (onGroup) {
-      group.start(root, node);
-    }
+
     for (Site site : List.of(coordinator, a, b)) {
       Function<TxSetup, Behavior<SiteCommand>> actor =
           site.equals(coordinator)

@@ -12,6 +12,7 @@ import dev.troupe.kryo.KryoTable;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -71,7 +72,12 @@ class EntityValuesTest {
     Serialization serialization = SerializationExtension.get(system);
     var accounts =
         new Entities<Account, Long>(
-            system, "accounts", id -> null, (it, more) -> new Account(more));
+            system,
+            "accounts",
+            id -> null,
+            (it, more) -> new Account(more),
+            () -> null,
+            Optional::empty);
     Payload now = Payload.of(serialization, new Account(105));
     byte[] bytes =
         new String(now.bytes(), ISO_8859_1).replace("cents", "coins").getBytes(ISO_8859_1);
@@ -105,7 +111,12 @@ class EntityValuesTest {
   void aStateThatItsSerializerAltersIsRefused() {
     var bids =
         new Entities<Bids, Integer>(
-            system, "bids", id -> null, (it, price) -> new Bids(new TreeSet<>(reverseOrder())));
+            system,
+            "bids",
+            id -> null,
+            (it, price) -> new Bids(new TreeSet<>(reverseOrder())),
+            () -> null,
+            Optional::empty);
     Payload change = Payload.of(SerializationExtension.get(system), 99);
     assertThatThrownBy(() -> bids.after("a", null, change))
         .hasMessageContaining("Bids.prices loses its comparator");

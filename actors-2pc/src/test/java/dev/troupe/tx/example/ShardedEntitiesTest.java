@@ -3,13 +3,20 @@ package dev.troupe.tx.example;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.tx.Entities;
+import dev.troupe.tx.EntityTimer;
+import dev.troupe.tx.Feed;
+import dev.troupe.tx.FeedEntry;
+import dev.troupe.tx.FeedOffsetException;
+import dev.troupe.tx.Page;
 import dev.troupe.tx.ShardedEntities;
 import dev.troupe.tx.SiteCommand;
 import dev.troupe.tx.Transaction;
 import dev.troupe.tx.Transactions;
+import dev.troupe.tx.TxId;
 import dev.troupe.tx.TxNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -29,7 +37,9 @@ import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,7 +67,8 @@ public class ShardedEntitiesTest {
               """
                   .formatted(MOST_ACTIVE))
           .configOfNode(node -> "troupe.replicated { members = null, members = {} }")
-          .with(ShardedEntitiesTest::accounts);
+          .with(ShardedEntitiesTest::accounts)
+          .with(ShardedEntitiesTest::endOfLife);
 
   record Money(long cents) {
     Money plus(Money more) {
@@ -195,6 +206,76 @@ public class ShardedEntitiesTest {
   }
 
   @Test
+  void theFeedAndTheIdsFollowAnEntitysWholeLifeThroughACrash() {
+    List<String> ids = List.of("", "a|%", "\ud83d", "x".repeat(5_000), "b");
+    Entities<Long, Long> lives = CLUSTER.on("w1", ShardedEntitiesTest::lives);
+    EntityTimer end = CLUSTER.on("w1", ShardedEntitiesTest::endOfLife);
+    ids.forEach(id -> await(tx -> lives.change(tx, id, 1L)));
+    assertThat((long) await(tx -> lives.read(tx, "only read"))).isZero();
+    assertThat(idsOf(lives)).containsExactlyInAnyOrderElementsOf(ids);
+    Offset made =
+        lives
+            .feed()
+            .changes(Offset.noOffset())
+            .take(ids.size())
+            .runWith(Sink.last(), CLUSTER.system("w1"))
+            .toCompletableFuture()
+            .join()
+            .offset();
+
+    TxId last =
+        await(
+            tx ->
+                lives
+                    .change(tx, "b", 2L)
+                    .thenCompose(state -> end.set(tx, "b", Duration.ofSeconds(1)))
+                    .thenApply(set -> tx.id()));
+    CLUSTER.restart(CLUSTER.mastersNode());
+    List<FeedEntry<Long>> later =
+        lives
+            .feed()
+            .changes(made)
+            .take(2)
+            .runWith(Sink.seq(), CLUSTER.system("w1"))
+            .toCompletableFuture()
+            .join();
+
+    assertThat(later)
+        .extracting(FeedEntry::id, FeedEntry::state)
+        .containsExactly(tuple("b", Optional.of(3L)), tuple("b", Optional.empty()));
+    assertThat(later.get(0).transaction()).isEqualTo(last);
+    assertThat(idsOf(lives)).containsExactlyInAnyOrderElementsOf(ids.subList(0, 4));
+    assertThatThrownBy(() -> entries(lives.feed(), Offset.sequence(99)))
+        .hasRootCauseInstanceOf(FeedOffsetException.class);
+  }
+
+  private static Entities<Long, Long> lives(ActorSystem<?> system) {
+    return ShardedEntities.init(system, "life", id -> 0L, Long::sum);
+  }
+
+  private static EntityTimer endOfLife(ActorSystem<?> system) {
+    return lives(system).timer("end", lives(system)::delete);
+  }
+
+  private static List<FeedEntry<Long>> entries(Feed<Long> feed, Offset after) {
+    return feed.currentChanges(after)
+        .runWith(Sink.seq(), CLUSTER.system("w1"))
+        .toCompletableFuture()
+        .join();
+  }
+
+  private static List<String> idsOf(Entities<?, ?> entities) {
+    List<String> all = new ArrayList<>();
+    Optional<String> from = Optional.of("");
+    while (from.isPresent()) {
+      Page<List<String>> page = entities.ids(from.get(), 2).toCompletableFuture().join();
+      all.addAll(page.items());
+      from = page.next();
+    }
+    return all;
+  }
+
+  @Test
   void noOtherClassNeedsClusterSharding() throws IOException {
     List<String> users = new ArrayList<>();
     try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/troupe/tx"))) {
@@ -204,7 +285,7 @@ public class ShardedEntitiesTest {
         }
       }
     }
-    assertThat(users).containsExactly("ShardedEntities.java");
+    assertThat(users).containsExactly("ShardRegions.java");
   }
 
   private <T> T await(Function<Transaction, CompletionStage<T>> body) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.tx.FeedEntry;
 import dev.troupe.tx.Site;
 import dev.troupe.tx.TxException;
 import dev.troupe.tx.TxNode;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +51,14 @@ class TxNodeTest {
       TxNode node = cluster.on("w1", TxNode::get);
       var rows = await(node.transactions().read(at -> at.scan(node.table(table), "a", "z")));
       assertThat(rows).containsOnlyKeys("first", "second", "third");
+      var fed =
+          node.feed(table)
+              .changes(Offset.noOffset())
+              .map(FeedEntry::id)
+              .takeWhile(key -> !key.equals("third"), true);
+      assertThat(await(fed.runWith(Sink.seq(), cluster.system("w1"))))
+          .containsSubsequence("first", "second", "third")
+          .doesNotContain("alone", "isolated");
     }
   }
 

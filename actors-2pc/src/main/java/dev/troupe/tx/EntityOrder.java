@@ -1,0 +1,30 @@
+package dev.troupe.tx;
+
+import dev.troupe.kryo.KryoMessage;
+
+/**
+ * What a transaction does at an entity, other than to read or to change its state.
+ *
+ * @param timer the name of the timer that it is about, or null
+ * @param millis the time of day at which the timer is due, or else that of the sender
+ */
+record EntityOrder(Kind kind, String timer, long millis) implements KryoMessage {
+  static final EntityOrder EXISTS = new EntityOrder(Kind.EXISTS, null, 0);
+  static final EntityOrder DELETE = new EntityOrder(Kind.DELETE, null, 0);
+
+  enum Kind {
+    EXISTS,
+    DELETE,
+    SET,
+    CANCEL,
+    /** Takes the timer away if it is due. */
+    FIRE,
+    /** Lets the timer wait longer if it is due, since its body has failed. */
+    POSTPONE
+  }
+
+  /** Whether the entity is changed if the order finds what it is about. */
+  boolean writes() {
+    return kind != Kind.EXISTS;
+  }
+}
