@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
       "Measures transactions across groups beside PostgreSQL.",
       "PostgreSQL uses PREPARE TRANSACTION. The benchmark also compares SET and GET on "
           + "three groups and on one.",
-      "The parts tables and xa measure the library actors-2pc: its tables beside PostgreSQL, "
-          + "and two databases beside Narayana."
+      "The parts tables, entities and xa measure the library actors-2pc: its tables and entities "
+          + "beside PostgreSQL, and two databases beside Narayana."
     })
 final class TxCommand extends ReportingCommand {
   static final String NAME = "tx";
@@ -31,6 +31,7 @@ final class TxCommand extends ReportingCommand {
   enum Part {
     STORE,
     TABLES,
+    ENTITIES,
     XA
   }
 
@@ -54,7 +55,7 @@ final class TxCommand extends ReportingCommand {
       names = "--only",
       paramLabel = "PART",
       split = ",",
-      defaultValue = "store,tables,xa",
+      defaultValue = "store,tables,entities,xa",
       description = "Parts to measure (default: ${DEFAULT-VALUE}).")
   private List<Part> only;
 
@@ -98,6 +99,10 @@ final class TxCommand extends ReportingCommand {
     if (only.contains(Part.TABLES)) {
       all.put("tables", library.tables());
       tables.add(all.get("tables").table(TxBench.TRANSFERS));
+    }
+    if (only.contains(Part.ENTITIES)) {
+      all.put("entities", library.entities());
+      tables.add(all.get("entities").table(TxBench.TRANSFERS));
     }
     if (only.contains(Part.XA)) {
       all.put("xa", library.databases());

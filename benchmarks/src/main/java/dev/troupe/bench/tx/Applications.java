@@ -58,6 +58,14 @@ final class Applications implements AutoCloseable {
 
   /** Three voters of a Pekko cluster, with Raft's direct connections or without. */
   List<TxNode> group(List<String> tables, boolean direct) throws IOException {
+    return members("troupe.raft.lane.enabled = %s\ntroupe.tx.tables = %s".formatted(direct, tables))
+        .stream()
+        .map(TxNode::get)
+        .toList();
+  }
+
+  /** Three voters of a Pekko cluster, with these further settings. */
+  List<ActorSystem<?>> members(String more) throws IOException {
     List<Integer> ports = FreePorts.find(MEMBERS);
     String voters =
         IntStream.range(0, MEMBERS)
@@ -71,16 +79,16 @@ final class Applications implements AutoCloseable {
           pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %s }
           pekko.cluster.jmx.enabled = off
           troupe.cluster.voters { %s }
-          troupe.raft { membership.founding-wait = forever, lane.enabled = %s }
-          troupe.tx.tables = %s
+          troupe.raft.membership.founding-wait = forever
+          %s
           """
-              .formatted(port, voters, direct, tables);
+              .formatted(port, voters, more);
       members.add(start("troupe.cluster.data", settings));
     }
     // Only now, or a connection or a data port of one member could take the port of the next.
     Join first = new Join(members.get(0).address());
     members.forEach(member -> Cluster.get(member).manager().tell(first));
-    return members.stream().map(TxNode::get).toList();
+    return members;
   }
 
   private ActorSystem<?> start(String folderKey, String settings) {

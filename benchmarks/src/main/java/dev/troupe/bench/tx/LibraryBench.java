@@ -21,6 +21,8 @@ public record LibraryBench(
   private static final String LOCAL = "tables, local";
   private static final String GROUP = "tables, group";
   private static final String DIRECT = "tables, group, direct";
+  private static final String ENTITIES = "entities";
+  private static final String NO_FEED = "entities, no feed";
   private static final String POSTGRES = "postgresql";
   private static final String XA = "XaDatabase";
   private static final String NARAYANA = "narayana";
@@ -41,6 +43,18 @@ public record LibraryBench(
           banks.put(LOCAL, TableBank.onLocalJournal(applications));
           banks.put(GROUP, TableBank.onGroup(applications, false));
           banks.put(DIRECT, TableBank.onGroup(applications, true));
+          banks.put(POSTGRES, postgres);
+        });
+  }
+
+  /** Sharded entities beside PostgreSQL, and beside entities that keep no feed. */
+  public Stints entities() throws Exception {
+    return measure(
+        "entities",
+        new Stints(ENTITIES, POSTGRES).and(ENTITIES, NO_FEED),
+        (applications, postgres, banks) -> {
+          banks.put(ENTITIES, EntityBank.onGroup(applications, ""));
+          banks.put(NO_FEED, EntityBank.onGroup(applications, "troupe.tx.feed.keep = 0"));
           banks.put(POSTGRES, postgres);
         });
   }
