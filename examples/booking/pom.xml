@@ -40,6 +40,17 @@
       <artifactId>pekko-serialization-jackson_2.13</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-jdbc_2.13</artifactId>
+      <version>1.0.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.13</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>1.6.6</version>
@@ -48,6 +59,11 @@
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-cluster-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-2pc-sim</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Puts holds in front of the bookings, so that a held seat is sold only to its customer. */
@@ -41,10 +42,20 @@ final class Sales {
 
   /** Ends the customer's holds on these seats, whether or not the booking succeeds. */
   CompletionStage<Account> book(String customer, List<String> seats) {
+    return whileHeld(customer, seats, () -> bookings.book(customer, seats));
+  }
+
+  /** Likewise for an order. */
+  CompletionStage<Account> order(String number, String customer, String seat, Duration time) {
+    return whileHeld(customer, List.of(seat), () -> bookings.order(number, customer, seat, time));
+  }
+
+  private CompletionStage<Account> whileHeld(
+      String customer, List<String> seats, Supplier<CompletionStage<Account>> book) {
     return take(customer, seats, WHILE_BOOKING)
         .thenCompose(
             held -> {
-              CompletionStage<Account> booking = bookings.book(customer, seats);
+              CompletionStage<Account> booking = book.get();
               return booking
                   .exceptionally(failure -> null)
                   .thenCompose(ended -> release(customer, seats))
