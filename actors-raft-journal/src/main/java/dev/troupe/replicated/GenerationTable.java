@@ -47,8 +47,9 @@ final class GenerationTable {
     return new Generation(mark == null ? FIRST : mark.generation(), highest);
   }
 
-  Optional<GroupMessage> refusalOf(byte[] stream, StreamUpdate update) {
-    return of(stream).number() == update.generation()
+  /** The stream's last writer has passed this before. */
+  Optional<GroupMessage> refusalOf(byte[] stream, String writer, StreamUpdate update) {
+    return events.head(stream).writer().equals(writer) || of(stream).number() == update.generation()
         ? Optional.empty()
         : Optional.of(
             new Refused(

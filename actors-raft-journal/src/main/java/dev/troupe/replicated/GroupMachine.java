@@ -136,7 +136,7 @@ public final class GroupMachine {
         annex.stream() == null
             ? events.append(plain)
             : generations
-                .refusalOf(stream, annex.stream())
+                .refusalOf(stream, plain.writer(), annex.stream())
                 .orElseGet(() -> events.appendErasable(plain));
     if (answer instanceof Done) {
       annex.rows().forEach(row -> rows.apply(row, timeMillis));

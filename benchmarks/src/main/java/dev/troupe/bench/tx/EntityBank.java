@@ -15,11 +15,14 @@ record EntityBank(List<Member> members) implements Bank {
   /** So many accounts are read in one transaction. */
   private static final int READ_AT_ONCE = 500;
 
+  /** Ten for each member, as Pekko advises. Its default of 1,000 takes a minute to be placed. */
+  private static final String SHARDS = "pekko.cluster.sharding.number-of-shards = 30\n";
+
   record Member(Transactions client, Entities<Long, Long> accounts) {}
 
   static EntityBank onGroup(Applications all, String settings) throws IOException {
     return new EntityBank(
-        all.members(settings).stream()
+        all.members(SHARDS + settings).stream()
             .map(
                 system ->
                     new Member(
