@@ -29,9 +29,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import jnr.ffi.Runtime;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -75,6 +77,7 @@ public final class Office {
 
   private Object answer(String[] words) throws SQLException, InterruptedException {
     return switch (words[0]) {
+      case "ready" -> ready();
       case "seat" -> await(bookings.seat(words[1]));
       case "account" -> await(bookings.account(words[1]));
       case "order" -> order(words);
@@ -91,6 +94,17 @@ public final class Office {
     };
   }
 
+  private String ready() throws InterruptedException {
+    while (StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+            .filter(member -> member.status().equals(MemberStatus.up()))
+            .count()
+        < 3) {
+      Thread.sleep(200);
+    }
+    await(bookings.seat("any"));
+    return "all are up";
+  }
+
   private Account order(String[] words) {
     return await(bookings.order(words[1], words[2], words[3], Duration.ofHours(1)));
   }
@@ -103,7 +117,7 @@ public final class Office {
   private String startLoad() {
     if (!loads.getAndSet(true)) {
       Source.repeat(0)
-          .throttle(40, Duration.ofSeconds(1))
+          .throttle(20, Duration.ofSeconds(1))
           .mapAsyncUnordered(AT_ONCE, any -> step().handle((done, failure) -> true))
           .run(system);
     }

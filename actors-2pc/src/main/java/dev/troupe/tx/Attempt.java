@@ -248,7 +248,7 @@ final class Attempt implements Transaction {
   }
 
   private synchronized boolean noted(Part part, EntityOrder order, boolean found) {
-    part.changed |= found && order.writes();
+    part.changed |= order.writes(found);
     return found;
   }
 

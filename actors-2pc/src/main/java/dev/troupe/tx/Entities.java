@@ -95,7 +95,7 @@ public final class Entities<S, C> {
    * Deletes the entity with its timers, if the transaction commits. A later change begins with the
    * first state again.
    *
-   * @return false if there was nothing to delete
+   * @return whether the entity existed
    */
   public CompletionStage<Boolean> delete(Transaction transaction, String entityId) {
     return order(transaction, entityId, EntityOrder.DELETE);
@@ -128,15 +128,16 @@ public final class Entities<S, C> {
 
   /**
    * Names a timer that each of these entities can have, and says what happens when it is due. Call
-   * it at the start of every member. A further call with the name replaces the body.
+   * it at the start of every member. A further call with the same code returns the same timer.
    *
    * @param name 1 to 48 letters, digits, '-' and '_'; the journal has the timers under it
+   * @throws IllegalArgumentException if this member has named the timer with other code
    */
   public EntityTimer timer(String name, EntityTimer.Body body) {
     EntityTimer timer =
         timers.computeIfAbsent(
             name, first -> EntityTimer.start(system, this, type, name, body, client.get()));
-    timer.replace(body);
+    timer.requireSame(body);
     return timer;
   }
 
@@ -153,7 +154,8 @@ public final class Entities<S, C> {
       Transaction transaction, String key, String entityId, EntityOrder order) {
     Attempt attempt = attemptOf(transaction);
     var unused =
-        indexes().require(order.timer() != null ? "a timer" : order.writes() ? "delete" : "exists");
+        indexes()
+            .require(order.timer() != null ? "a timer" : order.writes(false) ? "delete" : "exists");
     return attempt.including(attempt.order(Site.ofEntity(type, key), entityId, order));
   }
 

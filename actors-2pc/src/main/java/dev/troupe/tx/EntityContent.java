@@ -28,14 +28,13 @@ record EntityContent(String entityId, Payload state, boolean changed, Map<String
     return new EntityContent(entityId, next, true, timers);
   }
 
-  /** Empty if the order does not find what it is about. */
+  /** Empty if the order needs a state or a timer that is not there. */
   Optional<EntityContent> after(EntityOrder order) {
     Optional<Timer> timer = Optional.ofNullable(order.timer()).map(timers::get);
     Optional<Timer> due = timer.filter(it -> it.dueMillis() <= order.millis());
     return switch (order.kind()) {
       case EXISTS -> Optional.of(this).filter(any -> state != null);
-      case DELETE ->
-          Optional.of(new EntityContent(entityId, null, true, Map.of())).filter(any -> !isEmpty());
+      case DELETE -> Optional.of(new EntityContent(entityId, null, true, Map.of()));
       case SET -> Optional.of(with(order.timer(), new Timer(order.millis(), 0)));
       case CANCEL -> timer.map(any -> with(order.timer(), null));
       case FIRE -> due.map(any -> with(order.timer(), null));

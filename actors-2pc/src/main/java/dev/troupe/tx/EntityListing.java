@@ -18,25 +18,29 @@ record EntityListing(Entities<?, ?> entities, String type, Transactions client) 
   private static final int MAX_ASKED = 32;
 
   CompletionStage<Page<List<String>>> page(String from, int limit) {
-    if (limit < 1) {
-      throw new IllegalArgumentException("a page has a limit of at least 1, not " + limit);
-    }
+    RowPages.checked(limit);
     String prefix = Site.actor(type) + "|";
+    if (from == null || !(from.isEmpty() || from.startsWith(prefix))) {
+      throw new IllegalArgumentException(
+          "the ids of '%s' begin at \"\", and go on at the next of one of their pages, not at %s"
+              .formatted(type, from));
+    }
+    String after = from.isEmpty() ? from : from.substring(prefix.length());
     return completedFuture(client.indexes())
         .thenCompose(
             indexes ->
                 indexes
                     .require("a list of ids")
-                    .streams(prefix, from, prefix.length() + EntityKey.MAX_BYTES, limit))
+                    .streams(prefix, after, prefix.length() + EntityKey.MAX_BYTES, limit))
         .thenCompose(streams -> pageOf(streams, prefix.length()));
   }
 
   private CompletionStage<Page<List<String>>> pageOf(Listing streams, int prefixLength) {
     List<CompletableFuture<Optional<String>>> ids = new ArrayList<>();
     List<CompletableFuture<?>> asked = new ArrayList<>();
-    String key = null;
+
     for (Listing.Item stream : streams.items()) {
-      key = stream.key().substring(prefixLength);
+      String key = stream.key().substring(prefixLength);
       Label label = stream.value() == null ? null : Indexes.read(Label.class, stream.value());
       if (label != null && label.exists() != null) {
         ids.add(completedFuture(Optional.of(label.entityId()).filter(any -> label.exists())));
@@ -52,7 +56,8 @@ record EntityListing(Entities<?, ?> entities, String type, Transactions client) 
         asked.add(ids.get(ids.size() - 1));
       }
     }
-    Optional<String> next = streams.more() ? Optional.of(key) : Optional.empty();
+    Optional<String> next =
+        streams.more() ? Optional.of(streams.items().get(ids.size() - 1).key()) : Optional.empty();
     return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
         .thenApply(
             all -> new Page<>(ids.stream().flatMap(id -> id.join().stream()).toList(), next));

@@ -116,12 +116,14 @@ final class EntityLock {
 
   private Changed obey(EntityOrder order) {
     Optional<EntityContent> next = holder.content.after(order);
-    if (next.isPresent() && order.writes()) {
-      holder.content = next.get();
-      holder.state = next.get().state();
+    boolean found =
+        order.kind() == EntityOrder.Kind.DELETE ? holder.content.state() != null : next.isPresent();
+    if (order.writes(found)) {
+      holder.content = next.orElseThrow();
+      holder.state = holder.content.state();
       holder.changed = true;
     }
-    return new Changed(holder.ticket, null, null, false, false, next.isPresent());
+    return new Changed(holder.ticket, null, null, false, false, found);
   }
 
   private Changed apply(Change ask) {

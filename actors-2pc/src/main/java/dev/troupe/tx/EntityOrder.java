@@ -23,8 +23,8 @@ record EntityOrder(Kind kind, String timer, long millis) implements KryoMessage 
     POSTPONE
   }
 
-  /** Whether the entity is changed if the order finds what it is about. */
-  boolean writes() {
-    return kind != Kind.EXISTS;
+  /** Whether it changes the entity. A deletion also takes the timers of one that does not exist. */
+  boolean writes(boolean found) {
+    return kind == Kind.DELETE || (found && kind != Kind.EXISTS);
   }
 }

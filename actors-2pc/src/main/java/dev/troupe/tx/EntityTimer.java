@@ -1,5 +1,7 @@
 package dev.troupe.tx;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import dev.troupe.tx.EntityOrder.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +32,7 @@ public final class EntityTimer {
   private final String type;
   private final String name;
   private final Transactions client;
-  private volatile Body body;
+  private final Body body;
 
   private EntityTimer(
       Entities<?, ?> entities, String type, String name, Body body, Transactions client) {
@@ -58,8 +60,12 @@ public final class EntityTimer {
     return timer;
   }
 
-  void replace(Body next) {
-    body = Objects.requireNonNull(next);
+  void requireSame(Body other) {
+    if (!other.getClass().equals(body.getClass())) {
+      throw new IllegalArgumentException(
+          "the timer '%s' of the entities '%s' has another body: name it once, and keep the result"
+              .formatted(name, type));
+    }
   }
 
   /** Sets the entity's timer to a time of day, in the place of the one that it had. */
@@ -127,6 +133,9 @@ public final class EntityTimer {
             })
         .exceptionallyCompose(
             failure -> {
+              if (client.isStopping()) {
+                return failedFuture(failure);
+              }
               LOG.warn(
                   "the timer {} of {}/{} has failed, and is tried again: {}",
                   name,

@@ -95,7 +95,12 @@ public final class Transactions {
         .exceptionally(failure -> null);
   }
 
+  boolean isStopping() {
+    return stopping;
+  }
+
   private void failAll() {
+    stopping = true;
     open.values()
         .forEach(
             one ->
@@ -147,8 +152,8 @@ public final class Transactions {
   }
 
   private <T> CompletionStage<T> once(String text, Function<Attempt, CompletionStage<T>> body) {
-    if (text.isEmpty()) {
-      throw new IllegalArgumentException("an idempotency key is not empty");
+    if (text == null || text.isEmpty()) {
+      throw new IllegalArgumentException("an idempotency key is neither null nor empty");
     }
     IdempotencyKey key =
         new IdempotencyKey(

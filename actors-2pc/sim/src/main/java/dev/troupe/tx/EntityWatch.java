@@ -138,7 +138,7 @@ final class EntityWatch {
       return;
     }
     visit.step = ask.step();
-    if (ask.order() != null && answer.found() && ask.order().writes()) {
+    if (ask.order() != null && ask.order().writes(answer.found())) {
       visit.after = visit.after.after(ask.order()).orElse(null);
       visit.writes = true;
     } else if (ask.change() != null || ask.next() != null) {

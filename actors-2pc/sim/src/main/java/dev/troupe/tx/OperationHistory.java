@@ -60,7 +60,7 @@ final class OperationHistory {
       operation.read(visit.entity(), visit.version);
       if (visit.writes) {
         operation.steps.add(new Append(visit.entity(), visit.version + 1L));
-        versions.put(visit.entity(), visit.version + 1L);
+        versions.merge(visit.entity(), visit.version + 1L, Math::max);
       }
     }
   }

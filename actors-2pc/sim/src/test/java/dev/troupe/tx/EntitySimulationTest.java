@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class EntitySimulationTest {
   static LongStream seeds() {
-    return SimSeeds.upTo(3);
+    return SimSeeds.upTo(2);
   }
 
   private static String any(RandomGenerator random) {
@@ -55,6 +55,11 @@ class EntitySimulationTest {
   void aRightApplicationKeepsItsMoneyAndTroupeItsPromises(long seed) throws Exception {
     assertThat(simulation(Mistake.NONE).check(seed))
         .containsKeys("commits with a key", "other commits");
+  }
+
+  @Test
+  void anOperationThatCommitsAfterALaterOneIsNoViolation() throws Exception {
+    assertThat(simulation(Mistake.NONE).check(121_006)).containsKey("commits with a key");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import dev.troupe.replicated.index.Listing;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Yes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,6 +81,24 @@ class IndexesTest extends TxScene {
 
     assertThat(streams()).isEmpty();
     assertThat(fed(CELLS, 0)).containsExactly("deleted=x", "deleted=");
+  }
+
+  @Test
+  void aTimerAloneMakesNoEntityAndGoesWithADeletion() {
+    begin(TxWorld.ON_GROUP);
+    EntityTimer timer =
+        world.await(
+            world.on(
+                TxWorld.CLIENT, () -> completedFuture(cells().timer("later", (tx, id) -> {}))));
+    world.await(run(tx -> timer.set(tx, "e", Duration.ofDays(1))));
+
+    assertThat(world.await(world.on(TxWorld.CLIENT, () -> cells().ids("", 9))).items()).isEmpty();
+    assertThat((boolean) world.await(run(tx -> cells().delete(tx, "e")))).isFalse();
+    assertThat(streams()).isEmpty();
+    assertThat(ask(group -> group.rows("timer/", "timer0", 9)).items()).isEmpty();
+    assertThatThrownBy(() -> cells().timer("later", (tx, id) -> tx.id()))
+        .hasMessageContaining("has another body");
+    assertThatThrownBy(() -> cells().ids("e", 9)).hasMessageContaining("not at e");
   }
 
   @Test
