@@ -97,7 +97,14 @@ final class Floors {
           Floor.of("shards", "app", "2pc-sim"),
           Floor.simulation("raft-journal", "app", "frangipani-sim", "2pc-sim"),
           Floor.simulation("raft", "app", "2pc-sim", "raft-journal-sim", "zookeeper-sim"),
-          Floor.of("replicated", "app", "cluster", "frangipani-sim", "tx", "raft-journal-sim"),
+          Floor.of(
+              "replicated",
+              "app",
+              "cluster",
+              "frangipani-sim",
+              "tx",
+              "2pc-sim",
+              "raft-journal-sim"),
           Floor.of("mapreduce", "app", "mapreduce-sim"),
           Floor.of("gfs", "app", "gfs-sim", "mapreduce", "mapreduce-sim"),
           Floor.of(

@@ -2,13 +2,13 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.journal.Stages;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.replicated.index.FeedPage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
@@ -64,14 +64,15 @@ public final class Feed<S> {
    * @param after that of an entry, of {@link #end}, or {@link Offset#noOffset} for the first change
    */
   public Source<FeedEntry<S>, NotUsed> changes(Offset after) {
-    return read(new Span(numberOf(after), ENDLESS));
+    return unwrapped(read(new Span(numberOf(after), ENDLESS)));
   }
 
   /** Likewise, but ends with the last change that the feed has when the stream begins. */
   public Source<FeedEntry<S>, NotUsed> currentChanges(Offset after) {
     long first = numberOf(after);
-    return Source.lazyCompletionStage(() -> Stages.unwrapped(checkedPage(first)))
-        .flatMapConcat(now -> read(new Span(first, now.last())));
+    return unwrapped(
+        Source.lazyCompletionStage(() -> checkedPage(first))
+            .flatMapConcat(now -> read(new Span(first, now.last()))));
   }
 
   /** The offset of the last change so far. */
@@ -79,10 +80,12 @@ public final class Feed<S> {
     return page(ENDLESS).thenApply(now -> Offset.sequence(now.last()));
   }
 
+  private static <T> Source<T, NotUsed> unwrapped(Source<T, NotUsed> source) {
+    return source.mapError(CompletionException.class, TxException::unwrap);
+  }
+
   private Source<FeedEntry<S>, NotUsed> read(Span whole) {
-    return Source.unfoldAsync(whole, span -> Stages.unwrapped(next(span)))
-        .mapConcat(items -> items)
-        .map(this::entryOf);
+    return Source.unfoldAsync(whole, this::next).mapConcat(items -> items).map(this::entryOf);
   }
 
   private CompletionStage<Optional<Pair<Span, List<FeedPage.Item>>>> next(Span span) {

@@ -17,7 +17,7 @@ public final class Stages {
     return FutureConverters.asScala(unwrapped(stage));
   }
 
-  public static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage) {
+  static <T> CompletionStage<T> unwrapped(CompletionStage<T> stage) {
     CompletableFuture<T> plain = new CompletableFuture<>();
     stage.whenComplete(
         (value, failure) -> {
