@@ -104,9 +104,8 @@ class PlainFormsTest {
       long whole = random.nextLong() >> random.nextInt(Long.SIZE);
       BigDecimal decimal = BigDecimal.valueOf(whole / 10, random.nextInt(19));
       int unit = (int) Math.pow(10, random.nextInt(10));
-      Instant instant =
-          Instant.ofEpochSecond(
-              whole % 49_000_000_000L, random.nextInt(1_000_000_000) / unit * unit);
+      int nanos = random.nextInt(1_000_000_000) / unit * unit;
+      Instant instant = Instant.ofEpochSecond(whole % 49_000_000_000L, nanos);
       LocalDateTime local = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
       ByteSink out = new ByteSink(4 * AsciiForms.MAX_BYTES);
 
