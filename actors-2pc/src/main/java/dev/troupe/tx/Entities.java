@@ -81,7 +81,7 @@ public final class Entities<S, C> {
     return transaction.await(tx -> change(tx, entityId, change));
   }
 
-  /** Whether the entity has been changed, and not been deleted since. */
+  /** Tells whether the entity exists, as it does from its first change until its deletion. */
   public CompletionStage<Boolean> exists(Transaction transaction, String entityId) {
     return order(transaction, entityId, EntityOrder.EXISTS);
   }

@@ -44,7 +44,7 @@ final class EntityLock {
     }
   }
 
-  /** What a transaction puts to the vote: the entity after it, or none if it has only read. */
+  /** The work that is put to the vote: the entity after it, or none if it was only read. */
   record Work(Optional<EntityContent> next) {}
 
   private final TxSetup setup;

@@ -39,7 +39,7 @@ record EntityState(Payload committed, EntityPrepared vote, EntityVoted last, Ent
     return pending != null ? pending.generation() : last != null ? last.generation() : 0;
   }
 
-  /** What is committed. */
+  /** Gives the committed state with its timers. */
   EntityContent content(String entityId) {
     return new EntityContent(
         entityId, committed, false, last == null ? Map.of() : last.next().timers());

@@ -21,7 +21,7 @@ public final class EntityTimer {
   private static final Logger LOG = LoggerFactory.getLogger(EntityTimer.class);
   private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
 
-  /** What happens when the timer is due. Like any body, it runs once for each attempt. */
+  /** The body of a timer that is due. Like any body, it runs once for each attempt. */
   @FunctionalInterface
   public interface Body {
     /** If it throws, the timer is due again after a pause that doubles from a second to an hour. */

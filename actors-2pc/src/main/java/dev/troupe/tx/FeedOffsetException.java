@@ -1,6 +1,6 @@
 package dev.troupe.tx;
 
-/** A {@link Feed} no longer has the changes after an offset, or has never had that offset. */
+/** Refuses an offset that is older than the changes of a {@link Feed}, or lies beyond them. */
 public final class FeedOffsetException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

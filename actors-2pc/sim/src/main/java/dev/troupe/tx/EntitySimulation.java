@@ -26,7 +26,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param <A> what the application makes at the start of a member
  */
 public final class EntitySimulation<A> {
-  /** What the simulated members take from {@code application.conf}. */
+  /** The settings that the simulated members take from {@code application.conf}. */
   private static final List<String> TAKEN =
       List.of(
           "pekko.actor.serializers",

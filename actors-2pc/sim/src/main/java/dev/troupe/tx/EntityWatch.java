@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 
 /** Follows from the messages what each attempt does at entities, and which attempts take effect. */
 final class EntityWatch {
-  /** What an attempt has done at one entity under one lock. */
+  /** The steps of an attempt at one entity, under one lock. */
   static final class Visit {
     final String type;
     final EntityContent before;

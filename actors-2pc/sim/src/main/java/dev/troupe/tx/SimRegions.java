@@ -98,7 +98,7 @@ class SimRegions {
         SimulatedNetwork.address(node, REGION), new Envelope(typeAt(to), to.host(), message));
   }
 
-  /** What ran on the other nodes runs on, and knows nothing of it. */
+  /** Moves all shards. The entities on the other nodes run on, and know nothing of it. */
   void moveAllTo(String node) {
     homes.replaceAll(old -> List.of(node));
   }
