@@ -1,5 +1,6 @@
 package com.example.booking;
 
+import dev.troupe.tx.Feed;
 import dev.troupe.tx.Entities;
 import dev.troupe.tx.EntityTimer;
 import dev.troupe.tx.FeedEntry;
@@ -156,7 +157,11 @@ public final class Office {
   }
 
   private long changesOfSeats() {
-    return ((Sequence) await(bookings.changesOfSeats().end())).value();
+    return lengthOf(bookings.changesOfSeats()); }
+
+ private long lengthOf(Feed<?> feed) {
+ long last = ((Sequence) await(feed.end())).value();
+ return await(feed.currentChanges(Offset.noOffset()).map(first -> last - ((Sequence) first.offset()).value() + 1).runWith(Sink.headOption(), system)).orElse(0L);
   }
 
   private static long readTable(Map<String, String> sold) throws SQLException {
@@ -181,7 +186,7 @@ public final class Office {
   }
 
   private String rung(int count) throws InterruptedException {
-    while (((Sequence) await(alarms.feed().end())).value() < count) {
+    while (lengthOf(alarms.feed()) < count) {
       Thread.sleep(1_000);
     }
     List<FeedEntry<Long>> all =
@@ -197,6 +202,7 @@ public final class Office {
     int all = Integer.parseInt(count);
     await(
         Source.range(0, all - 1, IN_ONE_TRANSACTION)
+            .map(first -> progress(name, first))
             .mapAsyncUnordered(
                 AT_ONCE,
                 first ->
@@ -209,6 +215,13 @@ public final class Office {
                         }))
             .run(system));
     return "done";
+  }
+
+  private int progress(String name, int first) {
+    if (first % 20_000 == 0) {
+      system.log().warn("{} has reached {}", name, first);
+    }
+    return first;
   }
 
   private static Set<String> ids(Function<String, CompletionStage<Page<List<String>>>> pages) {

@@ -58,6 +58,10 @@ public final class Coordinator {
   final Unknown unknown;
   final KeyGuard keys;
 
+ /** From the Prepares to the last vote. */
+ final RoundTripTime voting;
+
+
   private final TxSetup setup;
   private final TxMeters meters;
   private final Transitions<CoordinatorTransaction> transitions;
@@ -84,7 +88,8 @@ public final class Coordinator {
     this.setup = log.setup;
     this.meters = meters;
     this.keys = new KeyGuard(log, indexes, self);
-    this.sweeper = new Sweeper(setup, indexes);
+    this.voting = new RoundTripTime(setup.settings().voteTimeout().dividedBy(3));
+ this.sweeper = new Sweeper(setup, indexes);
     this.transitions = transitions;
     this.unknown = new Unknown(this);
     this.names = new NameLeases(setup, log.state().lives() > 1);

@@ -38,9 +38,20 @@ abstract sealed class CoordinatorTransaction {
   final Coordinator me;
   final SiteLog<CoordinatorState> log;
 
+  private final ResendBackoff backoff = new ResendBackoff();
+  private long lastSent;
+
   private CoordinatorTransaction(Coordinator me) {
     this.me = me;
     this.log = me.log;
+    this.lastSent = log.setup.now();
+  }
+
+  /** Counts a tick, and says whether to ask the silent sites again. */
+  final boolean isResendDue() {
+    boolean isDue = backoff.tick() && log.setup.hasPassed(me.voting.timeout(), lastSent);
+    lastSent = isDue ? log.setup.now() : lastSent;
+    return isDue;
   }
 
   /** The transaction has not begun, or the coordinator has forgotten it or lost it in a crash. */
@@ -106,7 +117,6 @@ abstract sealed class CoordinatorTransaction {
 
   /** The coordinator waits for votes. A crash in this state aborts the transaction (§12.4). */
   static final class Preparing extends CoordinatorTransaction {
-    private final ResendBackoff backoff = new ResendBackoff();
     private final Decide request;
     private final long since;
     private final Map<String, Branch> awaited = new TreeMap<>();
@@ -158,6 +168,7 @@ abstract sealed class CoordinatorTransaction {
      * read, it journals no decision, and there is no second phase.
      */
     private Committed commit() {
+ me.voting.add(log.setup.now() - since);
       TxEvent.Committed decision =
           new TxEvent.Committed(
               request.id(), List.copyOf(writers), log.setup.clock().wallMillis(), receipts);
@@ -187,7 +198,7 @@ abstract sealed class CoordinatorTransaction {
       if (why.isPresent()) {
         return abort(new Refused(Reason.UNAVAILABLE, why.get()));
       }
-      return backoff.tick() ? sendPrepares() : this;
+      return isResendDue() ? sendPrepares() : this;
     }
 
     /** Journals nothing before the Aborts, as a transaction without a record has aborted. */
@@ -255,7 +266,6 @@ abstract sealed class CoordinatorTransaction {
   abstract static sealed class Decided extends CoordinatorTransaction {
     final TxId id;
     final List<Site> awaited;
-    final ResendBackoff backoff = new ResendBackoff();
     private final long sinceMillis;
 
     private Decided(Coordinator me, TxId id, List<Site> awaited, long sinceMillis) {
@@ -314,7 +324,7 @@ abstract sealed class CoordinatorTransaction {
 
     @Override
     CoordinatorTransaction onTick() {
-      return backoff.tick() ? sendCommits() : this;
+      return isResendDue() ? sendCommits() : this;
     }
 
     private Committed sendCommits() {
@@ -341,7 +351,7 @@ abstract sealed class CoordinatorTransaction {
 
     @Override
     CoordinatorTransaction onTick() {
-      if (backoff.tick()) {
+      if (isResendDue()) {
         awaited.forEach(entity -> log.send(entity, new Abort(id)));
       }
       return this;

@@ -1,6 +1,6 @@
 package dev.troupe.tx;
 
-import dev.troupe.net.ResendBackoff;
+
 import dev.troupe.net.StashGuard;
 import dev.troupe.replicated.index.Annex;
 import dev.troupe.replicated.index.Generation;
@@ -57,7 +57,10 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   /** Without annexes a recovery reads so many events, half of which have a whole state. */
   private static final int MOST_EVENTS = 32;
 
-  /** For a look at the stream that serves no one transaction. */
+  /** The coordinator repeats each decision to an entity by itself, so an inquiry can wait. */
+ private static final int INQUIRY_TICKS = 8;
+
+ /** For a look at the stream that serves no one transaction. */
   private static final TxId NOBODY = new TxId(0, 0, 0);
 
   private enum Tick implements SiteCommand {
@@ -73,7 +76,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private final TxSetup setup;
   private final Site self;
   private final EntityLock lock;
-  private final ResendBackoff inquiries = new ResendBackoff();
+  
   private final StashGuard<SiteCommand> stash;
 
   /** Those whose decision this incarnation has answered after a write. */
@@ -95,6 +98,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private long ofEmpty;
 
   private boolean isRecovered;
+ private int ticksInDoubt;
 
   private EntityParticipant(
       ActorContext<SiteCommand> context,
@@ -306,7 +310,8 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
 
   private Effect<TxEvent, EntityState> onTick(EntityState state) {
     lock.tick();
-    if (state.isInDoubt() && inquiries.tick(state.vote().id())) {
+    ticksInDoubt = state.isInDoubt() ? ticksInDoubt + 1 : 0;
+ if (ticksInDoubt % INQUIRY_TICKS == INQUIRY_TICKS - 1) {
       tell(new Inquire(state.vote().id(), self));
     }
     return goOn();

@@ -49,13 +49,10 @@ public final class Feed<S> {
     this.state = state;
   }
 
-  static String ofEntities(String type) {
-    return "the entities " + type;
-  }
+  /** The name under which the journal stores the feed. */
+ static String ofEntities(String type) { return "entities/" + type; }
 
-  static String ofTable(Site table) {
-    return "the table " + table.name();
-  }
+  static String ofTable(Site table) { return "tables/" + table.name(); }
 
   /**
    * The changes after an offset, and all later ones. The stream fails with a {@link
@@ -97,10 +94,8 @@ public final class Feed<S> {
             page -> {
               List<FeedPage.Item> items =
                   page.items().stream().filter(item -> item.offset() <= span.last()).toList();
-              var step =
-                  completedFuture(
-                      Optional.of(
-                          Pair.create(new Span(span.after() + items.size(), span.last()), items)));
+              long reached = items.isEmpty() ? span.after() : items.get(items.size() - 1).offset();
+ var step = completedFuture(Optional.of(Pair.create(new Span(reached, span.last()), items)));
               return items.isEmpty()
                   ? Patterns.after(indexes.settings.pollInterval(), system, () -> step)
                   : step;
@@ -111,14 +106,13 @@ public final class Feed<S> {
     return page(after)
         .thenApply(
             page -> {
-              if (after < page.dropped()) {
+              if (after != 0 && (after < page.base() || after > page.last())) {
                 throw new FeedOffsetException(
-                    "the feed of %s has dropped its changes up to the offset %s, so it cannot go on after %s; see troupe.tx.feed"
+                    "the offset %s is not of the feed %s, but of another feed or of other data".formatted(after, name));
+              } else if (Math.max(after, page.base()) < page.dropped()) {
+                throw new FeedOffsetException(
+                    "the feed %s has dropped its changes up to the offset %s, so it cannot go on after %s; see troupe.tx.feed"
                         .formatted(name, page.dropped(), after));
-              } else if (after > page.last()) {
-                throw new FeedOffsetException(
-                    "the feed of %s ends at the offset %s, so %s is of another feed, or of other data"
-                        .formatted(name, page.last(), after));
               }
               return page;
             });

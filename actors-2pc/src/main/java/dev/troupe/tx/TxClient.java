@@ -52,8 +52,8 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     REPORT
   }
 
-  /** A request that was sent so often, and when to send it again. */
-  private record Open(Ask ask, int sent, long due) {}
+  /** A request that was sent so often since a time, and when to send it again. */
+ private record Open(Ask ask, int sent, long since, long due) {}
 
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
   private static final int MOST_INTERVALS = 5;
@@ -67,7 +67,8 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   private final Map<Long, Open> open = new LinkedHashMap<>();
   private final Site reporter;
   private final Queue<HeuristicOutcome> reports = new ArrayDeque<>();
-  private long last;
+  private final RoundTripTime roundTrip;
+ private long last;
 
   /** When the one timer for all requests fires, if it runs. */
   private OptionalLong timer = OptionalLong.empty();
@@ -77,6 +78,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     super(context);
     this.timers = timers;
     this.setup = setup;
+ this.roundTrip = new RoundTripTime(longestPause(setup));
     ActorRef<TxMessage> ear = context.messageAdapter(TxMessage.class, Heard::new);
     this.self = setup.network().register(Site.actor(name), TxMessage.class, ear);
     this.reporter = Site.at(name, self);
@@ -104,7 +106,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   }
 
   private Behavior<Command> onAsk(Ask ask) {
-    send(++last, ask, 0);
+    send(++last, ask, 0, setup.now());
     return this;
   }
 
@@ -113,7 +115,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     for (long number : List.copyOf(open.keySet())) {
       Open request = open.get(number);
       if (setup.isOver(request.due())) {
-        send(number, request.ask(), request.sent());
+        send(number, request.ask(), request.sent(), request.since());
       } else {
         wakeAt(request.due());
       }
@@ -121,7 +123,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     return this;
   }
 
-  private void send(long number, Ask ask, int sent) {
+  private void send(long number, Ask ask, int sent, long since) {
     Request request = ask.request().apply(new Caller(self, number));
     Optional<String> shutOut = setup.hints().whyShutOut();
     if (shutOut.isPresent()) {
@@ -134,7 +136,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     } else {
       ask.site().send(setup.network(), request);
       long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MOST_INTERVALS);
-      Open waiting = new Open(ask, sent + 1, setup.now() + pause);
+      Open waiting = new Open(ask, sent + 1, since, setup.now() + Math.max(pause, roundTrip.timeout().toNanos()));
       open.put(number, waiting);
       wakeAt(waiting.due());
     }
@@ -171,6 +173,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     if (heard.message() instanceof Reply reply) {
       Open request = open.remove(reply.number());
       if (request != null) {
+ roundTrip.add(setup.now() - request.since());
         request.ask().answer().complete(reply.answer());
       }
     } else if (heard.message() instanceof Forget recorded

@@ -46,6 +46,11 @@ final class EventTable {
   /** Each write changes a head, so heads go to the store in bulk. */
   private final Map<ByteBuffer, Head> changed = new HashMap<>();
 
+  /** One write asks for its stream's head several times. */
+  private ByteBuffer lastRead;
+
+  private Head lastHead;
+
   /** Null until it is read; spares each write a look into the store. */
   private Boolean slicesInUse;
 
@@ -54,15 +59,19 @@ final class EventTable {
   }
 
   Head head(byte[] stream) {
-    Head head = changed.get(ByteBuffer.wrap(stream));
-    if (head == null) {
-      head = Wire.read(Head.class, store.get(Table.HEADS.key(stream, 0)));
+    ByteBuffer name = ByteBuffer.wrap(stream);
+    Head head = changed.get(name);
+    if (head == null && !name.equals(lastRead)) {
+      lastHead = Wire.read(Head.class, store.get(Table.HEADS.key(stream, 0)));
+      lastRead = name;
     }
+    head = head == null ? lastHead : head;
     return head == null ? new Head(0, 0, "") : head;
   }
 
   private void setHead(byte[] stream, Head head) {
-    changed.put(ByteBuffer.wrap(stream), head);
+    lastRead = null;
+ changed.put(ByteBuffer.wrap(stream), head);
     if (changed.size() > MOST_CHANGED_HEADS) {
       flush();
     }
@@ -125,6 +134,7 @@ final class EventTable {
   void erase(byte[] stream, boolean mayHaveFences) {
     delete(new DeleteEvents(stream, Long.MAX_VALUE));
     changed.remove(ByteBuffer.wrap(stream));
+ lastRead = null;
     store.delete(Table.HEADS.key(stream, 0));
     if (mayHaveFences) {
       byte[] name = Arrays.copyOf(stream, stream.length + 1);

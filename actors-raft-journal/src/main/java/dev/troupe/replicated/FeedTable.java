@@ -1,5 +1,6 @@
 package dev.troupe.replicated;
 
+import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.journal.StreamReader;
@@ -25,8 +26,11 @@ final class FeedTable {
   /** About what an entry takes beside its own bytes. */
   private static final int OVERHEAD = 48;
 
+  /** So that an offset is exact as a double too, as in JSON. */
+  private static final long MAX_BASE = 1L << 52;
+
   /** {@code bytes} counts all entries that the feed ever had. */
-  record Head(String feed, long dropped, long last, long bytes) implements KryoMessage {}
+  record Head(String feed, long base, long dropped, long last, long bytes) implements KryoMessage {}
 
   private final KeyValueStore store;
 
@@ -49,16 +53,19 @@ final class FeedTable {
     heads.forEach((feed, head) -> store.put(Table.FEED_HEADS.key(feed), Wire.bytes(head)));
   }
 
-  private Head head(String feed) {
-    return heads.getOrDefault(feed, new Head(feed, 0, 0, 0));
+  /** Offsets begin at a hash, so that those of another feed, or of other data, lie far outside. */
+  private static Head begin(String feed, long timeMillis) {
+    UUID hash = UUID.nameUUIDFromBytes((timeMillis + feed).getBytes(UTF_8));
+    long base = Math.floorMod(hash.getLeastSignificantBits(), MAX_BASE) + 1;
+    return new Head(feed, base, base, base, 0);
   }
 
   void add(Annex.Entry entry, long timeMillis) {
-    Head head = head(entry.feed());
+    Head head = heads.computeIfAbsent(entry.feed(), feed -> begin(feed, timeMillis));
     long offset = head.last() + 1;
     if (entry.bytes() == null) {
       drop(head, head.last());
-      heads.put(head.feed(), new Head(head.feed(), offset, offset, head.bytes()));
+      heads.put(head.feed(), new Head(head.feed(), head.base(), offset, offset, head.bytes()));
       return;
     }
     ByteBuffer row = ByteBuffer.allocate(HEADER + entry.bytes().length);
@@ -68,16 +75,17 @@ final class FeedTable {
     heads.put(
         head.feed(),
         new Head(
-            head.feed(), head.dropped(), offset, head.bytes() + entry.bytes().length + OVERHEAD));
+            head.feed(), head.base(), head.dropped(), offset, head.bytes() + entry.bytes().length + OVERHEAD));
   }
 
   FeedPage read(ReadFeed read) {
-    Head head = head(read.feed());
+ Head head = heads.getOrDefault(read.feed(), new Head(read.feed(), 0, 0, 0, 0));
+ long after = read.after() == 0 ? head.base() : read.after();
     List<FeedPage.Item> items = new ArrayList<>();
     long[] bytes = {0};
-    if (read.after() >= head.dropped() && read.after() < head.last()) {
+    if (after >= head.dropped() && after < head.last()) {
       store.scan(
-          key(head, read.after() + 1),
+          key(head, after + 1),
           key(head, head.last() + 1),
           (key, row) -> {
             items.add(
@@ -89,7 +97,7 @@ final class FeedTable {
             return bytes[0] < StreamReader.PAGE_BYTES;
           });
     }
-    return new FeedPage(head.dropped(), head.last(), items);
+    return new FeedPage(head.base(), head.dropped(), head.last(), items);
   }
 
   void sweep(Sweep sweep, long timeMillis) {
@@ -113,7 +121,7 @@ final class FeedTable {
   private void drop(Head head, long upTo) {
     if (upTo > head.dropped()) {
       store.deleteRange(key(head, head.dropped() + 1), key(head, upTo + 1));
-      heads.put(head.feed(), new Head(head.feed(), upTo, head.last(), head.bytes()));
+      heads.put(head.feed(), new Head(head.feed(), head.base(), upTo, head.last(), head.bytes()));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.replicated;
 
+import java.util.HashMap;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.kryo.KryoMessage;
@@ -28,7 +30,8 @@ final class GenerationTable {
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   record Mark(long generation, byte[] label) implements KryoMessage {}
 
-  private final KeyValueStore store;
+  private final Map<Long, Long> erasures = new HashMap<>();
+ private final KeyValueStore store;
   private final EventTable events;
   private final SnapshotTable snapshots;
 
@@ -66,7 +69,9 @@ final class GenerationTable {
     if (erases) {
       events.erase(stream, update.generation() == FIRST);
       store.delete(Table.GENERATIONS.key(stream, 0));
-      store.put(counter(stream), Wire.bytes(erasures(stream) + 1));
+      long count = erasures(stream) + 1;
+ erasures.put(counter(stream), count);
+ store.put(Table.ERASURES.key(counter(stream), 0), Wire.bytes(count));
     } else {
       events.delete(new DeleteEvents(stream, update.keepFrom() - 1));
       store.put(
@@ -91,12 +96,12 @@ final class GenerationTable {
   }
 
   private long erasures(byte[] stream) {
-    return Objects.requireNonNullElse(Wire.read(Long.class, store.get(counter(stream))), 0L);
+    return erasures.computeIfAbsent(counter(stream), counter -> Objects.requireNonNullElse(Wire.read(Long.class, store.get(Table.ERASURES.key(counter, 0))), 0L));
   }
 
-  private static byte[] counter(byte[] stream) {
+  private static long counter(byte[] stream) {
     CRC32 hash = new CRC32();
     hash.update(stream);
-    return Table.ERASURES.key(hash.getValue() % COUNTERS, 0);
+    return hash.getValue() % COUNTERS;
   }
 }

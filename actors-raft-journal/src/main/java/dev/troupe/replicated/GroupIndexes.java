@@ -48,7 +48,7 @@ public final class GroupIndexes {
         .thenApply(rows -> rows.items().stream().findFirst().map(Listing.Item::value));
   }
 
-  /** It has no entries if those after this offset are dropped. */
+  /** The entries after an offset, or from the first after 0; none if those are dropped. */
   public CompletionStage<FeedPage> feed(String feed, long after) {
     return ask(FeedPage.class, new ReadFeed(feed, after));
   }

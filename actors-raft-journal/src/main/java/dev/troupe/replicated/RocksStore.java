@@ -46,6 +46,8 @@ final class RocksStore implements KeyValueStore {
             .setWriteBufferSize(WRITE_BUFFER)
             .setMaxWriteBufferNumber(3)
             .setTargetFileSizeBase(2 * WRITE_BUFFER)
+            // Each checkpoint flushes a small table, and every fourth rewrites the first level.
+            .setMaxBytesForLevelBase(2 * WRITE_BUFFER)
             .setBytesPerSync(1 << 20) // else a sync of Raft's log waits for a whole table
             .setMaxManifestFileSize(1 << 20) // each checkpoint copies it
             .setMaxOpenFiles(256)

@@ -122,7 +122,7 @@ record EntityChecks(EntityWorld<?> world) {
               }
               return page.items().isEmpty()
                   ? completedFuture(found)
-                  : feed(type, after + page.items().size(), found);
+                  : feed(type, page.items().get(page.items().size() - 1).offset(), found);
             });
   }
 }

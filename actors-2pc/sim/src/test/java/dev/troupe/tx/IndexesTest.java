@@ -155,13 +155,29 @@ class IndexesTest extends TxScene {
     List.of("a", "b", "c").forEach(entity -> change(entity, "x".repeat(2_000)));
     pass(6_000);
 
-    assertThat(idsAfter(Offset.sequence(dropped)))
+    long base = ask(group -> group.feed(CELLS, 0)).base();
+ assertThat(idsAfter(Offset.sequence(base + dropped)))
         .isEqualTo(List.of("a", "b", "c").subList(dropped, 3));
     if (dropped > 0) {
       assertThatThrownBy(() -> idsAfter(Offset.noOffset()))
           .cause()
           .isInstanceOf(FeedOffsetException.class)
-          .hasMessageContaining("up to the offset " + dropped);
+          .hasMessageContaining("up to the offset " + (base + dropped));
+    }
+  }
+
+  @Test
+  void aFeedRefusesTheOffsetOfAShorterFeed() {
+    begin(TxWorld.ON_GROUP);
+    List.of("a", "b", "c").forEach(entity -> change(entity, "x"));
+    world.await(run(tx -> tx.get(world.a, "x").thenRun(() -> tx.put(world.a, "x", new byte[1]))));
+    long ofTable = ask(group -> group.feed(Feed.ofTable(world.a), 0)).last();
+
+    for (long foreign : List.of(ofTable, 1L)) {
+      assertThatThrownBy(() -> idsAfter(Offset.sequence(foreign)))
+          .cause()
+          .isInstanceOf(FeedOffsetException.class)
+          .hasMessageContaining("is not of the feed entities/cell");
     }
   }
 
