@@ -58,9 +58,8 @@ public final class Coordinator {
   final Unknown unknown;
   final KeyGuard keys;
 
- /** From the Prepares to the last vote. */
- final RoundTripTime voting;
-
+  /** From the Prepares to the last vote. */
+  final RoundTripTime voting;
 
   private final TxSetup setup;
   private final TxMeters meters;
@@ -89,7 +88,7 @@ public final class Coordinator {
     this.meters = meters;
     this.keys = new KeyGuard(log, indexes, self);
     this.voting = new RoundTripTime(setup.settings().voteTimeout().dividedBy(3));
- this.sweeper = new Sweeper(setup, indexes);
+    this.sweeper = new Sweeper(setup, indexes);
     this.transitions = transitions;
     this.unknown = new Unknown(this);
     this.names = new NameLeases(setup, log.state().lives() > 1);

@@ -168,7 +168,7 @@ abstract sealed class CoordinatorTransaction {
      * read, it journals no decision, and there is no second phase.
      */
     private Committed commit() {
- me.voting.add(log.setup.now() - since);
+      me.voting.add(log.setup.now() - since);
       TxEvent.Committed decision =
           new TxEvent.Committed(
               request.id(), List.copyOf(writers), log.setup.clock().wallMillis(), receipts);

@@ -1,6 +1,5 @@
 package dev.troupe.tx;
 
-
 import dev.troupe.net.StashGuard;
 import dev.troupe.replicated.index.Annex;
 import dev.troupe.replicated.index.Generation;
@@ -58,9 +57,9 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private static final int MOST_EVENTS = 32;
 
   /** The coordinator repeats each decision to an entity by itself, so an inquiry can wait. */
- private static final int INQUIRY_TICKS = 8;
+  private static final int INQUIRY_TICKS = 8;
 
- /** For a look at the stream that serves no one transaction. */
+  /** For a look at the stream that serves no one transaction. */
   private static final TxId NOBODY = new TxId(0, 0, 0);
 
   private enum Tick implements SiteCommand {
@@ -76,7 +75,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private final TxSetup setup;
   private final Site self;
   private final EntityLock lock;
-  
+
   private final StashGuard<SiteCommand> stash;
 
   /** Those whose decision this incarnation has answered after a write. */
@@ -98,7 +97,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private long ofEmpty;
 
   private boolean isRecovered;
- private int ticksInDoubt;
+  private int ticksInDoubt;
 
   private EntityParticipant(
       ActorContext<SiteCommand> context,
@@ -311,7 +310,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private Effect<TxEvent, EntityState> onTick(EntityState state) {
     lock.tick();
     ticksInDoubt = state.isInDoubt() ? ticksInDoubt + 1 : 0;
- if (ticksInDoubt % INQUIRY_TICKS == INQUIRY_TICKS - 1) {
+    if (ticksInDoubt % INQUIRY_TICKS == INQUIRY_TICKS - 1) {
       tell(new Inquire(state.vote().id(), self));
     }
     return goOn();

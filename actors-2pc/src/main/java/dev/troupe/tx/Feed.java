@@ -50,9 +50,13 @@ public final class Feed<S> {
   }
 
   /** The name under which the journal stores the feed. */
- static String ofEntities(String type) { return "entities/" + type; }
+  static String ofEntities(String type) {
+    return "entities/" + type;
+  }
 
-  static String ofTable(Site table) { return "tables/" + table.name(); }
+  static String ofTable(Site table) {
+    return "tables/" + table.name();
+  }
 
   /**
    * The changes after an offset, and all later ones. The stream fails with a {@link
@@ -95,7 +99,8 @@ public final class Feed<S> {
               List<FeedPage.Item> items =
                   page.items().stream().filter(item -> item.offset() <= span.last()).toList();
               long reached = items.isEmpty() ? span.after() : items.get(items.size() - 1).offset();
- var step = completedFuture(Optional.of(Pair.create(new Span(reached, span.last()), items)));
+              var step =
+                  completedFuture(Optional.of(Pair.create(new Span(reached, span.last()), items)));
               return items.isEmpty()
                   ? Patterns.after(indexes.settings.pollInterval(), system, () -> step)
                   : step;
@@ -108,7 +113,8 @@ public final class Feed<S> {
             page -> {
               if (after != 0 && (after < page.base() || after > page.last())) {
                 throw new FeedOffsetException(
-                    "the offset %s is not of the feed %s, but of another feed or of other data".formatted(after, name));
+                    "the offset %s is not of the feed %s, but of another feed or of other data"
+                        .formatted(after, name));
               } else if (Math.max(after, page.base()) < page.dropped()) {
                 throw new FeedOffsetException(
                     "the feed %s has dropped its changes up to the offset %s, so it cannot go on after %s; see troupe.tx.feed"

@@ -53,7 +53,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   }
 
   /** A request that was sent so often since a time, and when to send it again. */
- private record Open(Ask ask, int sent, long since, long due) {}
+  private record Open(Ask ask, int sent, long since, long due) {}
 
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
   private static final int MOST_INTERVALS = 5;
@@ -68,7 +68,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   private final Site reporter;
   private final Queue<HeuristicOutcome> reports = new ArrayDeque<>();
   private final RoundTripTime roundTrip;
- private long last;
+  private long last;
 
   /** When the one timer for all requests fires, if it runs. */
   private OptionalLong timer = OptionalLong.empty();
@@ -78,7 +78,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     super(context);
     this.timers = timers;
     this.setup = setup;
- this.roundTrip = new RoundTripTime(longestPause(setup));
+    this.roundTrip = new RoundTripTime(longestPause(setup));
     ActorRef<TxMessage> ear = context.messageAdapter(TxMessage.class, Heard::new);
     this.self = setup.network().register(Site.actor(name), TxMessage.class, ear);
     this.reporter = Site.at(name, self);
@@ -136,7 +136,9 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     } else {
       ask.site().send(setup.network(), request);
       long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MOST_INTERVALS);
-      Open waiting = new Open(ask, sent + 1, since, setup.now() + Math.max(pause, roundTrip.timeout().toNanos()));
+      Open waiting =
+          new Open(
+              ask, sent + 1, since, setup.now() + Math.max(pause, roundTrip.timeout().toNanos()));
       open.put(number, waiting);
       wakeAt(waiting.due());
     }
@@ -173,7 +175,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     if (heard.message() instanceof Reply reply) {
       Open request = open.remove(reply.number());
       if (request != null) {
- roundTrip.add(setup.now() - request.since());
+        roundTrip.add(setup.now() - request.since());
         request.ask().answer().complete(reply.answer());
       }
     } else if (heard.message() instanceof Forget recorded

@@ -71,7 +71,7 @@ final class EventTable {
 
   private void setHead(byte[] stream, Head head) {
     lastRead = null;
- changed.put(ByteBuffer.wrap(stream), head);
+    changed.put(ByteBuffer.wrap(stream), head);
     if (changed.size() > MOST_CHANGED_HEADS) {
       flush();
     }
@@ -134,7 +134,7 @@ final class EventTable {
   void erase(byte[] stream, boolean mayHaveFences) {
     delete(new DeleteEvents(stream, Long.MAX_VALUE));
     changed.remove(ByteBuffer.wrap(stream));
- lastRead = null;
+    lastRead = null;
     store.delete(Table.HEADS.key(stream, 0));
     if (mayHaveFences) {
       byte[] name = Arrays.copyOf(stream, stream.length + 1);

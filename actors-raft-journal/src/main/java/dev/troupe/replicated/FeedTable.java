@@ -1,6 +1,5 @@
 package dev.troupe.replicated;
 
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.journal.StreamReader;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The feeds of annexes. An entry's row begins with its time and with the bytes of all entries
@@ -75,12 +75,16 @@ final class FeedTable {
     heads.put(
         head.feed(),
         new Head(
-            head.feed(), head.base(), head.dropped(), offset, head.bytes() + entry.bytes().length + OVERHEAD));
+            head.feed(),
+            head.base(),
+            head.dropped(),
+            offset,
+            head.bytes() + entry.bytes().length + OVERHEAD));
   }
 
   FeedPage read(ReadFeed read) {
- Head head = heads.getOrDefault(read.feed(), new Head(read.feed(), 0, 0, 0, 0));
- long after = read.after() == 0 ? head.base() : read.after();
+    Head head = heads.getOrDefault(read.feed(), new Head(read.feed(), 0, 0, 0, 0));
+    long after = read.after() == 0 ? head.base() : read.after();
     List<FeedPage.Item> items = new ArrayList<>();
     long[] bytes = {0};
     if (after >= head.dropped() && after < head.last()) {

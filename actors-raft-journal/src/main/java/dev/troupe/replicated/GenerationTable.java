@@ -1,7 +1,5 @@
 package dev.troupe.replicated;
 
-import java.util.HashMap;
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.kryo.KryoMessage;
@@ -11,6 +9,8 @@ import dev.troupe.replicated.GroupMessage.Refused;
 import dev.troupe.replicated.index.Annex.StreamUpdate;
 import dev.troupe.replicated.index.Generation;
 import dev.troupe.replicated.index.Listing;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -31,7 +31,7 @@ final class GenerationTable {
   record Mark(long generation, byte[] label) implements KryoMessage {}
 
   private final Map<Long, Long> erasures = new HashMap<>();
- private final KeyValueStore store;
+  private final KeyValueStore store;
   private final EventTable events;
   private final SnapshotTable snapshots;
 
@@ -70,8 +70,8 @@ final class GenerationTable {
       events.erase(stream, update.generation() == FIRST);
       store.delete(Table.GENERATIONS.key(stream, 0));
       long count = erasures(stream) + 1;
- erasures.put(counter(stream), count);
- store.put(Table.ERASURES.key(counter(stream), 0), Wire.bytes(count));
+      erasures.put(counter(stream), count);
+      store.put(Table.ERASURES.key(counter(stream), 0), Wire.bytes(count));
     } else {
       events.delete(new DeleteEvents(stream, update.keepFrom() - 1));
       store.put(
@@ -96,7 +96,11 @@ final class GenerationTable {
   }
 
   private long erasures(byte[] stream) {
-    return erasures.computeIfAbsent(counter(stream), counter -> Objects.requireNonNullElse(Wire.read(Long.class, store.get(Table.ERASURES.key(counter, 0))), 0L));
+    return erasures.computeIfAbsent(
+        counter(stream),
+        counter ->
+            Objects.requireNonNullElse(
+                Wire.read(Long.class, store.get(Table.ERASURES.key(counter, 0))), 0L));
   }
 
   private static long counter(byte[] stream) {

@@ -124,7 +124,8 @@ class AnnexTest {
     assertThat(rows()).isEqualTo(2);
     machine = new GroupMachine(store);
     FeedPage page = ask(FeedPage.class, new ReadFeed("feed", 0));
- assertThat(page).isEqualTo(new FeedPage(page.base(), page.base() + 1, page.base() + 1, List.of()));
+    assertThat(page)
+        .isEqualTo(new FeedPage(page.base(), page.base() + 1, page.base() + 1, List.of()));
   }
 
   @Test

@@ -156,7 +156,7 @@ class IndexesTest extends TxScene {
     pass(6_000);
 
     long base = ask(group -> group.feed(CELLS, 0)).base();
- assertThat(idsAfter(Offset.sequence(base + dropped)))
+    assertThat(idsAfter(Offset.sequence(base + dropped)))
         .isEqualTo(List.of("a", "b", "c").subList(dropped, 3));
     if (dropped > 0) {
       assertThatThrownBy(() -> idsAfter(Offset.noOffset()))

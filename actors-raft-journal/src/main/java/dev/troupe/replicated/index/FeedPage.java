@@ -10,7 +10,8 @@ import java.util.List;
  * @param dropped the entries up to this offset are gone
  * @param last the offset of the feed's last entry
  */
-public record FeedPage(long base, long dropped, long last, List<Item> items) implements KryoMessage {
+public record FeedPage(long base, long dropped, long last, List<Item> items)
+    implements KryoMessage {
 
   /** An entry, with the log's time of its write. */
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
