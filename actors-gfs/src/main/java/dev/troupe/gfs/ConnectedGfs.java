@@ -177,14 +177,23 @@ final class ConnectedGfs extends NamespaceCalls {
               }
               return file;
             })
-        .thenCompose(
-            file ->
-                Source.range(first, Math.max(first, file.chunks() - 1), PAGE)
-                    .mapAsync(1, from -> places(path, file, from))
-                    .mapConcat(places -> places.chunks())
-                    .take(most)
-                    .mapAsync(1, place -> chunk(path, file, place, nodes.apply(place)))
-                    .runWith(Sink.seq(), system));
+        .thenCompose(file -> chunks(path, file, first, most, nodes));
+  }
+
+  private CompletionStage<List<FileChunk>> chunks(
+      String path, FileStatus file, int first, int most, Function<ChunkPlace, List<String>> nodes) {
+    if (file.chunks() == 1 && first == 0) { // A stream would cost more than the question.
+      return places(path, file, 0)
+          .thenApply(places -> places.chunks().get(0))
+          .thenCompose(place -> chunk(path, file, place, nodes.apply(place)))
+          .thenApply(List::of);
+    }
+    return Source.range(first, Math.max(first, file.chunks() - 1), PAGE)
+        .mapAsync(1, from -> places(path, file, from))
+        .mapConcat(places -> places.chunks())
+        .take(most)
+        .mapAsync(1, place -> chunk(path, file, place, nodes.apply(place)))
+        .runWith(Sink.seq(), system);
   }
 
   @Override

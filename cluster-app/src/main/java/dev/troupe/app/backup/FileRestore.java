@@ -5,22 +5,31 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry.Kind;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Writes files back: the live ones first, and then the snapshots, which share their chunks. */
 final class FileRestore {
   private static final Parallel PARALLEL = new Parallel(8);
+
+  /** For calls that move no bytes. */
+  private static final Parallel NAMES = new Parallel(24);
+
+  /** So many small files are written together. */
+  private static final int TOGETHER = 64;
 
   private final SelectedFiles files;
   private final Pieces pieces;
   private final FileService service;
   private final boolean resume;
   private final FileCount count;
-  private final Deque<Entry> folders = new ArrayDeque<>();
+  private final List<Entry> folders = new ArrayList<>();
 
   /** With {@code resume}, files that are there stay. */
   FileRestore(
@@ -36,7 +45,7 @@ final class FileRestore {
     for (Entry parent : files.parents()) {
       if (!service.exists(parent.path())) {
         service.create(parent, pieces);
-        folders.push(parent);
+        folders.add(parent);
       }
     }
     SharedFiles shared = new SharedFiles(files);
@@ -49,7 +58,11 @@ final class FileRestore {
         shared, it -> shared.isInSnapshot(it) && it.kind() != Kind.RECORDS, this::restoreOriginal);
     forGroups(shared, it -> it.kind() != Kind.RECORDS, this::restoreCopies);
     // Last, and the inner ones first: filling a folder changes its time.
-    folders.forEach(service::finishFolder);
+    for (List<Entry> level : byDepth(folders).descendingMap().values()) {
+      for (List<Entry> batch : cut(level, FileList.BATCH)) {
+        NAMES.map(batch, folder -> 0L, this::finish);
+      }
+    }
     return count.report(taken, 0);
   }
 
@@ -57,20 +70,51 @@ final class FileRestore {
     return files.read(
         all -> {
           List<Entry> batch = all.stream().filter(wanted).toList();
-          for (Entry folder : only(batch, Kind.FOLDER)) {
-            if (folder.path().equals("/")) {
-              service.beginRoot(folder);
-            }
-            folders.push(restore(folder));
+          for (List<Entry> level : byDepth(only(batch, Kind.FOLDER)).values()) {
+            level.stream().filter(it -> it.path().equals("/")).forEach(service::beginRoot);
+            folders.addAll(NAMES.map(level, folder -> 0L, this::restore));
           }
+          PARALLEL.map(
+              cut(batch.stream().filter(service::isSmall).toList(), TOGETHER),
+              some -> some.stream().mapToLong(Entry::length).sum(),
+              this::restoreSmall);
           PARALLEL.map(
               batch.stream()
                   .filter(it -> it.kind() != Kind.FOLDER && it.kind() != Kind.HARD_LINK)
+                  .filter(it -> !service.isSmall(it))
                   .toList(),
               Entry::length,
               this::restore);
           PARALLEL.map(only(batch, Kind.HARD_LINK), Entry::length, this::restore);
         });
+  }
+
+  private static NavigableMap<Long, List<Entry>> byDepth(List<Entry> folders) {
+    return folders.stream()
+        .collect(Collectors.groupingBy(FileRestore::depth, TreeMap::new, Collectors.toList()));
+  }
+
+  private static long depth(Entry folder) {
+    return folder.path().equals("/") ? 0 : folder.path().chars().filter(c -> c == '/').count();
+  }
+
+  private static List<List<Entry>> cut(List<Entry> all, int size) {
+    return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+        .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+        .toList();
+  }
+
+  private Entry finish(Entry folder) {
+    service.finishFolder(folder);
+    return folder;
+  }
+
+  private List<Entry> restoreSmall(List<Entry> small) throws IOException {
+    List<Entry> missing = small.stream().filter(this::isMissing).toList();
+    service.createSmall(missing, pieces);
+    count.copied(missing.stream().mapToLong(Entry::length).sum());
+    small.forEach(count::add);
+    return small;
   }
 
   private static List<Entry> only(List<Entry> batch, Kind kind) {

@@ -27,6 +27,12 @@ import java.util.function.Supplier;
 final class FileSave {
   private static final Parallel PARALLEL = new Parallel(8);
 
+  /** Small pieces share their round trips and their syncs. */
+  private static final Parallel COPYING = new Parallel(24);
+
+  /** A larger piece is read in parts, so about this much of it is in memory. */
+  private static final long READ_BYTES = 2 << 20;
+
   /** If all reads fail for so long, the service is down, and each further file would wait too. */
   private static final Duration FAILING_LIMIT = Duration.ofMinutes(5);
 
@@ -114,9 +120,9 @@ final class FileSave {
       }
     }
     Map<String, String> unread = new ConcurrentHashMap<>();
-    PARALLEL.map(
+    COPYING.map(
         List.copyOf(missing.values()),
-        piece -> 0L,
+        piece -> Math.min(piece.length(), READ_BYTES),
         piece -> {
           try {
             count.copied(pieces.add(piece));

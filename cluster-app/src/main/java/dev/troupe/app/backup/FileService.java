@@ -45,6 +45,16 @@ public interface FileService extends AutoCloseable {
    */
   void create(Entry entry, Pieces pieces) throws IOException;
 
+  /** Whether {@link #createSmall} takes it. */
+  default boolean isSmall(Entry entry) {
+    return false;
+  }
+
+  /** Makes small files as {@link #create} does, but all at once. */
+  default void createSmall(List<Entry> entries, Pieces pieces) throws IOException {
+    createTogether(entries, pieces);
+  }
+
   /**
    * Makes a plain file that shares its first pieces with one of these. Returns the bytes written.
    */

@@ -1,6 +1,7 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.frangipani.NameBytes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public record Pieces(Path folder) {
 
   /** Bytes that never change under their name. */
-  public record Piece(String name, boolean compressed, GzipFile.Content content) {}
+  public record Piece(String name, long length, boolean compressed, GzipFile.Content content) {}
 
   /** 32 hexadecimal digits. */
   public static String name(String identity) {
@@ -45,13 +46,26 @@ public record Pieces(Path folder) {
   /** Returns how many bytes it takes on disk. */
   long add(Piece piece) throws IOException {
     Path file = file(piece.name());
-    Files.createDirectories(file.getParent());
+    if (!Files.isDirectory(file.getParent())) {
+      Files.createDirectories(file.getParent());
+    }
     GzipFile.write(file, piece.compressed(), piece.content());
     return Files.size(file);
   }
 
   public InputStream open(String name) throws IOException {
     return GzipFile.open(file(name));
+  }
+
+  /** The bytes of these pieces, one behind the other. */
+  public byte[] read(List<String> names) throws IOException {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (String name : names) {
+      try (InputStream in = open(name)) {
+        in.transferTo(all);
+      }
+    }
+    return all.toByteArray();
   }
 
   /** Makes the names of all pieces durable. */

@@ -179,6 +179,11 @@ public final class GfsConnection implements AutoCloseable {
     }
   }
 
+  /** Waits for a result or a failure, and leaves both in the stage. */
+  public static void awaitEnd(CompletionStage<?> stage) {
+    stage.handle((result, failure) -> null).toCompletableFuture().join();
+  }
+
   /** Streams wrap what has failed, and some of it twice. */
   public static RuntimeException unwrapped(CompletionException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -91,14 +94,19 @@ public final class GfsGlob {
 
   /** A file or folder, if it is there. */
   public Optional<FileStatus> stat(String path) {
-    try {
-      return Optional.of(GfsConnection.await(gfs.stat(path)));
-    } catch (GfsException e) {
-      if (e.why() == Refusal.NOT_FOUND || e.why() == Refusal.NOT_A_FOLDER) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return GfsConnection.await(find(path));
+  }
+
+  /** As {@link #stat}, without waiting. */
+  public CompletionStage<Optional<FileStatus>> find(String path) {
+    return gfs.stat(path)
+        .thenApply(Optional::of)
+        .exceptionallyCompose(
+            failure ->
+                GfsConnection.unwrapped(new CompletionException(failure)) instanceof GfsException e
+                        && (e.why() == Refusal.NOT_FOUND || e.why() == Refusal.NOT_A_FOLDER)
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : CompletableFuture.failedStage(failure));
   }
 
   /** The last part of a path. */

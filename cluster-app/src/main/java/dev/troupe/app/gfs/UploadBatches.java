@@ -68,17 +68,13 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
   /** A failure is thrown when the batch's other files are published, so they leave no drafts. */
   private List<FileStatus> write(List<Step> batch, int allSteps) {
     List<Begun> begun = batch.stream().map(this::begin).toList();
-    begun.forEach(step -> awaitEnd(step.written()));
+    begun.forEach(step -> GfsConnection.awaitEnd(step.written()));
     List<CompletionStage<FileStatus>> finished =
         begun.stream().map(step -> step.finish().get()).toList();
-    finished.forEach(UploadBatches::awaitEnd);
+    finished.forEach(GfsConnection::awaitEnd);
     List<FileStatus> files = finished.stream().map(GfsConnection::await).toList();
     files.forEach(file -> progress.addFile(allSteps));
     return files;
-  }
-
-  private static void awaitEnd(CompletionStage<?> stage) {
-    stage.handle((result, failure) -> null).toCompletableFuture().join();
   }
 
   private Begun begin(Step step) {
@@ -99,6 +95,16 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
     Gfs gfs = connection.gfs();
     progress.add(bytes.length);
     CompletionStage<FileStatus> written = gfs.writeDraft(path, bytes, options);
+    return new Begun(written, () -> publish(gfs, written, path, bytes, options));
+  }
+
+  /** Gives a draft of these bytes its path. */
+  public static CompletionStage<FileStatus> publish(
+      Gfs gfs,
+      CompletionStage<FileStatus> written,
+      String path,
+      byte[] bytes,
+      WriteOptions options) {
     Function<FileStatus, CompletionStage<FileStatus>> publish =
         draft -> gfs.publishDraft(draft, path, options.overwrite());
     // The draft's pack closes while a command is suspended.
@@ -107,7 +113,7 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
             GfsFailures.isMissing(failure)
                 ? gfs.writeDraft(path, bytes, options).thenCompose(publish)
                 : CompletableFuture.failedStage(failure);
-    return new Begun(written, () -> written.thenCompose(publish).exceptionallyCompose(again));
+    return written.thenCompose(publish).exceptionallyCompose(again);
   }
 
   /** A file may have more than its size says, as those of /proc do. */

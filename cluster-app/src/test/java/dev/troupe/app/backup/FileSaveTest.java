@@ -71,7 +71,7 @@ class FileSaveTest {
   }
 
   private static Found file(String path, GzipFile.Content content) {
-    Piece piece = new Piece(Pieces.name(path), false, content);
+    Piece piece = new Piece(Pieces.name(path), 1, false, content);
     return new Found(entry(path, Kind.FILE, null, piece.name()), List.of(piece));
   }
 

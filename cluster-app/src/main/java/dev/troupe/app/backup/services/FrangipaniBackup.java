@@ -117,7 +117,7 @@ final class FrangipaniBackup implements FileService {
     String identity =
         List.of(file.inode(), file.generation(), file.size(), file.created(), file.changed())
             .toString();
-    Piece piece = new Piece(Pieces.name(identity), true, out -> read(path, file, out));
+    Piece piece = new Piece(Pieces.name(identity), file.size(), true, out -> read(path, file, out));
     return found(path, file, Kind.FILE, null, file.size() == 0 ? List.of() : List.of(piece));
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.app.backup.services;
 
 import static dev.troupe.app.gfs.GfsConnection.await;
+import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder;
@@ -18,6 +19,7 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.JobPaths;
 import java.io.IOException;
@@ -89,10 +91,13 @@ public final class GfsBackup implements FileService {
         root.isEmpty() ? "/" : root,
         file -> {
           String path = file.path().substring(root.length());
-          visitor.visit(
-              path,
-              () ->
-                  unlessDeleted(() -> root.isEmpty() ? describeLive(file) : describe(path, file)));
+          if (root.isEmpty()) {
+            visitor.visit(path, () -> unlessDeleted(() -> describeLive(file)));
+          } else {
+            // The questions of a whole batch are under way at once, and share their messages.
+            CompletionStage<Found> found = describe(path, file);
+            visitor.visit(path, () -> Optional.of(await(found)));
+          }
         });
   }
 
@@ -137,7 +142,7 @@ public final class GfsBackup implements FileService {
     String path = listed.path();
     FileStatus file = listed;
     for (int attempt = 0; attempt < ATTEMPTS && file.kind() != FileKind.RECORDS; attempt++) {
-      Found found = describe(path, file);
+      Found found = await(describe(path, file));
       FileStatus now = file.kind() == FileKind.FOLDER ? file : await(gfs.stat(path));
       if (now.equals(file)) {
         moved.meet(file);
@@ -148,18 +153,17 @@ public final class GfsBackup implements FileService {
     String copy = snapshot + "/" + Pieces.name(path);
     await(gfs.snapshot(path, copy));
     moved.meet(file);
-    return describe(path, await(gfs.stat(copy)));
+    return await(describe(path, await(gfs.stat(copy))));
   }
 
   /**
    * The id of the live file, by which a restore tells originals from their snapshots. Ours has
    * numbered all files anew.
    */
-  private long liveId(String path, FileStatus file) {
-    if (path.equals(file.path())) {
-      return file.fileId();
-    }
-    return new GfsGlob(gfs).stat(path).orElse(file).fileId();
+  private CompletionStage<Long> liveId(String path, FileStatus file) {
+    return path.equals(file.path())
+        ? completedStage(file.fileId())
+        : new GfsGlob(gfs).find(path).thenApply(live -> live.orElse(file).fileId());
   }
 
   /** Other backups' snapshots, and the files of running jobs, which no restored cluster knows. */
@@ -167,15 +171,28 @@ public final class GfsBackup implements FileService {
     return path.startsWith("/." + BackupFolder.SNAPSHOT_PREFIX) || path.equals(JobPaths.ROOT);
   }
 
-  private Found describe(String path, FileStatus file) {
+  private CompletionStage<Found> describe(String path, FileStatus file) {
     CompletionStage<Optional<String>> metadata = gfs.objects().exportMetadata(file.path());
-    List<FileChunk> chunks = file.chunks() == 0 ? List.of() : await(gfs.locations(file.path()));
-    List<Long> versions =
+    boolean isEmpty = file.chunks() == 0;
+    CompletionStage<String> target =
+        (isEmpty ? completedStage(0L) : liveId(path, file)).thenCombine(metadata, Entry::targetOf);
+    CompletionStage<List<FileChunk>> chunks =
+        isEmpty ? completedStage(List.of()) : gfs.locations(file.path());
+    return chunks
+        .thenCompose(all -> pieces(file, all))
+        .thenCombine(target, (pieces, itsTarget) -> found(path, file, pieces, itsTarget));
+  }
+
+  private CompletionStage<List<Piece>> pieces(FileStatus file, List<FileChunk> chunks) {
+    CompletionStage<List<Long>> versions =
         file.kind() == FileKind.RECORDS && !chunks.isEmpty()
-            ? await(gfs.versions(file))
-            : List.of();
-    List<Piece> pieces =
-        chunks.stream().map(chunk -> piece(file, chunk, pieceName(chunk, versions))).toList();
+            ? gfs.versions(file)
+            : completedStage(List.of());
+    return versions.thenApply(
+        all -> chunks.stream().map(chunk -> piece(file, chunk, pieceName(chunk, all))).toList());
+  }
+
+  private Found found(String path, FileStatus file, List<Piece> pieces, String target) {
     FileAttributes attributes = file.attributes();
     Entry entry =
         new Entry(
@@ -185,7 +202,7 @@ public final class GfsBackup implements FileService {
               case PLAIN -> Kind.FILE;
               case RECORDS -> Kind.RECORDS;
             },
-            chunks.stream().mapToLong(FileChunk::length).sum(),
+            pieces.stream().mapToLong(Piece::length).sum(),
             Instant.ofEpochMilli(file.modifiedMillis()).toString(),
             Instant.ofEpochMilli(attributes.accessedMillis()).toString(),
             attributes.permission(),
@@ -193,7 +210,7 @@ public final class GfsBackup implements FileService {
             attributes.group(),
             file.replication(),
             file.chunkSize(),
-            Entry.targetOf(pieces.isEmpty() ? 0 : liveId(path, file), await(metadata)),
+            target,
             pieces.stream().map(Piece::name).toList(),
             null,
             null);
@@ -214,15 +231,17 @@ public final class GfsBackup implements FileService {
   }
 
   private Piece piece(FileStatus file, FileChunk chunk, String name) {
-    return new Piece(
-        name,
-        /* compressed= */ false,
-        out ->
-            copy(
-                file.kind() == FileKind.PLAIN
-                    ? gfs.read(file, chunk.offset(), chunk.length())
-                    : gfs.records(file.path(), chunk.index()).map(GfsBackup::withLength),
-                out));
+    return new Piece(name, chunk.length(), /* compressed= */ false, out -> copy(file, chunk, out));
+  }
+
+  private void copy(FileStatus file, FileChunk chunk, OutputStream out) throws IOException {
+    if (file.kind() == FileKind.RECORDS) {
+      copy(gfs.records(file.path(), chunk.index()).map(GfsBackup::withLength), out);
+    } else if (chunk.length() > GfsLimits.PIECE) {
+      copy(gfs.read(file, chunk.offset(), chunk.length()), out);
+    } else {
+      out.write(await(gfs.readAt(file, chunk.offset(), (int) chunk.length())).toArrayUnsafe());
+    }
   }
 
   private static ByteString withLength(ByteString record) {
@@ -256,6 +275,16 @@ public final class GfsBackup implements FileService {
   }
 
   @Override
+  public boolean isSmall(Entry entry) {
+    return entry.kind() == Kind.FILE && entry.length() <= GfsWriter.SMALL_FILE;
+  }
+
+  @Override
+  public void createSmall(List<Entry> entries, Pieces pieces) throws IOException {
+    new GfsWriter(connection, pieces).writeSmall(entries);
+  }
+
+  @Override
   public long createFrom(List<Entry> bases, Entry entry, Pieces pieces) {
     return new GfsWriter(connection, pieces).writePlain(entry, bases);
   }
@@ -268,8 +297,9 @@ public final class GfsBackup implements FileService {
   @Override
   public void finishFolder(Entry entry) {
     FileAttributes now = await(gfs.stat(entry.path())).attributes();
-    GfsWriter.setAttributes(
-        gfs, entry.path(), entry.keeping(now.owner(), now.group(), now.permission()));
+    await(
+        GfsWriter.setAttributes(
+            gfs, entry.path(), entry.keeping(now.owner(), now.group(), now.permission())));
     quotas.restore(entry);
   }
 

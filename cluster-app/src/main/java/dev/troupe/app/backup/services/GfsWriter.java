@@ -6,21 +6,26 @@ import dev.troupe.app.backup.Entry;
 import dev.troupe.app.backup.Pieces;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
+import dev.troupe.app.gfs.UploadBatches;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.RecordFormat;
 import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
+import java.io.IOException;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.pekko.Done;
 import org.apache.pekko.stream.javadsl.Framing;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.StreamConverters;
@@ -28,6 +33,7 @@ import org.apache.pekko.util.ByteString;
 
 /** Builds the files of a restore in GFS, each under the name of its draft. */
 final class GfsWriter {
+  static final int SMALL_FILE = 256 << 10;
   private static final int READ_BYTES = 256 << 10;
 
   /** Records of so many bytes are appended at once: well below what the client queues. */
@@ -55,11 +61,39 @@ final class GfsWriter {
   }
 
   void writePlain(Entry entry) {
-    WriteOptions options = new WriteOptions(true, entry.replication(), entry.chunkSize());
     await(
         bytes(entry, 0, entry.pieces().size())
-            .runWith(making(gfs, entry).write(entry.draftPath(), options), connection.system()));
+            .runWith(
+                making(gfs, entry).write(entry.draftPath(), options(entry)), connection.system()));
     publish(entry);
+  }
+
+  private static WriteOptions options(Entry entry) {
+    return new WriteOptions(true, entry.replication(), entry.chunkSize());
+  }
+
+  /** All files take each step together, so they share their messages and syncs. */
+  void writeSmall(List<Entry> files) throws IOException {
+    List<byte[]> contents = new ArrayList<>();
+    for (Entry file : files) {
+      contents.add(pieces.read(file.pieces()));
+    }
+    List<CompletionStage<FileStatus>> drafts = new ArrayList<>();
+    for (int i = 0; i < files.size(); i++) {
+      drafts.add(gfs.writeDraft(files.get(i).draftPath(), contents.get(i), options(files.get(i))));
+    }
+    drafts.forEach(GfsConnection::awaitEnd);
+    List<CompletionStage<Done>> ends = new ArrayList<>();
+    for (int i = 0; i < files.size(); i++) {
+      Entry file = files.get(i);
+      Gfs maker = making(gfs, file);
+      ends.add(
+          UploadBatches.publish(
+                  maker, drafts.get(i), file.draftPath(), contents.get(i), options(file))
+              .thenCompose(draft -> giveName(file)));
+    }
+    ends.forEach(GfsConnection::awaitEnd);
+    ends.forEach(GfsConnection::await);
   }
 
   /** Returns how many bytes it could not share with the first of the bases that is unchanged. */
@@ -187,21 +221,27 @@ final class GfsWriter {
   }
 
   private void publish(Entry entry) {
-    setAttributes(gfs, entry.draftPath(), entry);
-    await(gfs.rename(entry.draftPath(), entry.path(), false));
+    await(giveName(entry));
   }
 
-  static void setAttributes(Gfs gfs, String path, Entry entry) {
+  private CompletionStage<Done> giveName(Entry entry) {
+    return setAttributes(gfs, entry.draftPath(), entry)
+        .thenCompose(done -> gfs.rename(entry.draftPath(), entry.path(), false));
+  }
+
+  static CompletionStage<Done> setAttributes(Gfs gfs, String path, Entry entry) {
+    CompletionStage<Done> set = CompletableFuture.completedStage(Done.getInstance());
     if (!entry.owner().isEmpty() || !entry.group().isEmpty()) {
-      await(gfs.setOwner(path, entry.owner(), entry.group()));
+      set = gfs.setOwner(path, entry.owner(), entry.group());
     }
     if (entry.permission() >= 0) {
-      await(gfs.setPermission(path, entry.permission()));
+      set = set.thenCompose(done -> gfs.setPermission(path, entry.permission()));
     }
     if (entry.objectMetadata().isPresent()) {
-      await(gfs.objects().importMetadata(path, entry.objectMetadata()));
+      set = set.thenCompose(done -> gfs.objects().importMetadata(path, entry.objectMetadata()));
     }
-    await(gfs.setTimes(path, millis(entry.modified()), millis(entry.accessed())));
+    return set.thenCompose(
+        done -> gfs.setTimes(path, millis(entry.modified()), millis(entry.accessed())));
   }
 
   private static long millis(String time) {
