@@ -19,6 +19,19 @@ public record SpecialCalls(FrangipaniClient client) {
     return client.run(open.path, tx -> HoleRules.skipHole(tx, open, position));
   }
 
+  /** Begins to fetch a file's first block. Many such calls at once share their messages. */
+  public CompletionStage<Void> readAhead(String path) {
+    return client.run(
+        path,
+        tx -> {
+          Inode file = Lookup.ofFile(tx, path, false, Mode.SHARED).existing();
+          if (file.kind == FileKind.FILE && file.size > 0) {
+            tx.prefetch(Layout.data(file.number(), 0));
+          }
+          return null;
+        });
+  }
+
   /** Returns all extended attributes by their names. */
   public CompletionStage<Map<String, ByteString>> xattrs(String path, boolean followLink) {
     return client.run(

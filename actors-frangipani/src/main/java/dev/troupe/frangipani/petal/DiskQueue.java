@@ -32,6 +32,7 @@ final class DiskQueue {
   private Map<BlockKey, Version> writes = new LinkedHashMap<>();
   private List<Job<Runnable>> jobs = new ArrayList<>();
   private boolean busy;
+  private boolean mustMeasure = true;
   private volatile long epoch;
 
   /** The bundle whose further parts the queue waits for, while it has nothing else. */
@@ -102,7 +103,12 @@ final class DiskQueue {
     jobs.add(opened -> then);
   }
 
-  /** As of the last batch. */
+  /** Has the next batch measure {@link #free}, as each batch with a write does. */
+  void measure() {
+    mustMeasure = true;
+  }
+
+  /** As of the last measurement. */
   long free() {
     return free;
   }
@@ -119,12 +125,14 @@ final class DiskQueue {
     List<Job<Runnable>> batch = jobs;
     writes = new LinkedHashMap<>();
     jobs = new ArrayList<>();
+    boolean measures = mustMeasure || !versions.isEmpty();
+    mustMeasure = false;
     busy = true;
     users.incrementAndGet();
-    disk.execute(() -> actor.execute(run(versions, batch)));
+    disk.execute(() -> actor.execute(run(versions, batch, measures)));
   }
 
-  private Runnable run(Collection<Version> versions, List<Job<Runnable>> batch) {
+  private Runnable run(Collection<Version> versions, List<Job<Runnable>> batch, boolean measures) {
     try {
       if (store == null) {
         store = opener.open();
@@ -138,7 +146,7 @@ final class DiskQueue {
       for (Job<Runnable> job : batch) {
         callbacks.add(job.run(replica));
       }
-      free = store.free();
+      free = measures ? store.free() : free;
       return () -> finish(callbacks);
     } catch (IOException | RuntimeException e) {
       return () -> onFailure.accept(e);

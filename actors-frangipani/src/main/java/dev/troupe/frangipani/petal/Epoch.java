@@ -3,9 +3,11 @@ package dev.troupe.frangipani.petal;
 import dev.troupe.frangipani.petal.PetalMessage.Apply;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A server under one map. When it adopts the next, all that was under way here stops. */
@@ -18,6 +20,7 @@ final class Epoch {
   private final Absences absences;
   private final Map<Integer, Scrubber> scrubbers;
   private final Bundles bundles = new Bundles(this::isMember);
+  private final Map<Set<Server>, Confirmations> confirmations = new HashMap<>();
   private boolean over;
 
   /** Of the requests that wait at all its primaries. */
@@ -87,6 +90,10 @@ final class Epoch {
 
   Scrubber scrubber(int partition) {
     return scrubbers.computeIfAbsent(partition, first -> new Scrubber(this, partition));
+  }
+
+  Confirmations confirmations(List<Server> members) {
+    return confirmations.computeIfAbsent(Set.copyOf(members), first -> new Confirmations());
   }
 
   void end() {

@@ -31,6 +31,7 @@ final class Members {
   private final int partition;
   private final Map<Long, Long> free = new TreeMap<>();
   private final List<Server> awaited = new ArrayList<>();
+  private final Confirmations confirmations;
   private long number;
   private Order order;
   private Backoff backoff;
@@ -45,6 +46,7 @@ final class Members {
     backups = replicas.stream().filter(server -> !server.equals(epoch.self)).toList();
     joining = epoch.map.up(servers.joining());
     all = Stream.concat(replicas.stream(), joining.stream()).toList();
+    confirmations = epoch.confirmations(all);
   }
 
   /** Calls back with the results by disk. */
@@ -75,6 +77,16 @@ final class Members {
    */
   void confirm(Runnable whenConfirmed) {
     ask(others(), new Apply(List.of()), answers -> whenConfirmed.run());
+  }
+
+  /** As {@link #confirm}, in a round that other partitions may share. */
+  void confirmRead(Runnable whenConfirmed) {
+    confirmations.add(this, whenConfirmed);
+  }
+
+  /** Takes what the same servers have just told another partition. */
+  void learnFreeSpace(Members other) {
+    free.putAll(other.free);
   }
 
   /** Reads from the own disk. Damaged bytes come from another member, if one has them. */

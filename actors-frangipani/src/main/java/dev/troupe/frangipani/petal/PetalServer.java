@@ -260,6 +260,7 @@ public final class PetalServer {
     absences.tick(assignment.map());
     assignment.tick();
     if (ticksSinceDisk++ == 0) {
+      disk.measure();
       disk.read(
           replica -> {
             replica.tick();

@@ -111,7 +111,7 @@ final class Primary {
     if (request.access() instanceof Write write) {
       write(request, write);
     } else if (request.access() instanceof Read read && has(read.generation())) {
-      members.confirm(
+      members.confirmRead(
           () ->
               members.load(
                   replica -> replica.read(read.blocks(), read.generation()),

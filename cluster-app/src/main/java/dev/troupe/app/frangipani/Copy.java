@@ -9,6 +9,8 @@ import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.SpecialCalls;
+import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -154,13 +156,24 @@ public final class Copy {
           bytes += step.bytes();
         }
         if (batch.size() == BATCH_FILES || bytes >= BATCH_BYTES) {
-          publish(
-              parallel.map(batch, Step::bytes, file -> attempt(file, () -> draft(file, progress))));
+          copy(batch, parallel, progress);
           batch.clear();
           bytes = 0;
         }
       }
-      publish(parallel.map(batch, Step::bytes, file -> attempt(file, () -> draft(file, progress))));
+      copy(batch, parallel, progress);
+    }
+  }
+
+  private void copy(List<Step> batch, Parallel parallel, Progress progress) throws IOException {
+    batch.forEach(step -> step.from().ifPresent(Copy::readAhead));
+    publish(parallel.map(batch, Step::bytes, file -> attempt(file, () -> draft(file, progress))));
+  }
+
+  /** A failure comes again when the file is read. */
+  private static void readAhead(Path file) {
+    if (file.getFileSystem() instanceof FrangipaniFileSystem files) {
+      var unused = new SpecialCalls(files.client()).readAhead(file.toString());
     }
   }
 
