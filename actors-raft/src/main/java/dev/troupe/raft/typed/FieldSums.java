@@ -2,6 +2,7 @@ package dev.troupe.raft.typed;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,12 @@ public final class FieldSums {
    * marks the fields of which the sum does not tell whether an earlier version may drop them.
    */
   public static SortedMap<String, Long> withEmptyFields(Object value) {
-    SortedMap<String, Long> sums = of(value);
+    Set<String> fields = new HashSet<>();
+    SortedMap<String, Long> sums =
+        Fingerprint.byField(value, (field, part, hash) -> fields.add(field));
+    fields.removeIf(field -> !isNamed(field));
     Set<String> chosen = Fingerprint.chosenFields(value);
-    for (String field : namedFieldsOf(value)) {
+    for (String field : fields) {
       boolean hasSum = sums.putIfAbsent(field, 0L) != null;
       if (hasSum != chosen.contains(field)) {
         sums.put(field + (hasSum ? AT_DEFAULT : CHOSEN), 0L);
@@ -50,9 +54,13 @@ public final class FieldSums {
     return sums;
   }
 
-  /** Leaves out the name that stands for the whole value. */
   private static List<String> namedFieldsOf(Object value) {
-    return fieldsOf(value).keySet().stream().filter(field -> field.contains(".")).toList();
+    return fieldsOf(value).keySet().stream().filter(FieldSums::isNamed).toList();
+  }
+
+  /** False for the name that stands for the whole value. */
+  private static boolean isNamed(String field) {
+    return field.contains(".");
   }
 
   /** Tells for each field whether it has a value anywhere. */

@@ -88,12 +88,17 @@ final class Fingerprint {
 
   /** Sums the plain values below each field, to find what a serializer has dropped. */
   static SortedMap<String, Long> byField(Object state) {
-    return sums(state, false);
+    return sums(state, false, null);
+  }
+
+  /** Likewise, before an observer. */
+  static SortedMap<String, Long> byField(Object state, Observer observer) {
+    return sums(state, false, observer);
   }
 
   /** Likewise, but apart for each path of fields that leads to the values. */
   static SortedMap<String, Long> byPath(Object state) {
-    return sums(state, true);
+    return sums(state, true, null);
   }
 
   /** The fields that hold something else than their default anywhere in the value. */
@@ -103,10 +108,11 @@ final class Fingerprint {
     return reading.of(value, Object.class).isPresent() ? reading.chosen : Set.of();
   }
 
-  private static SortedMap<String, Long> sums(Object state, boolean namesPaths) {
+  private static SortedMap<String, Long> sums(Object state, boolean namesPaths, Observer observer) {
     SortedMap<String, Long> sums = new TreeMap<>();
     Fingerprint reading = new Fingerprint(true, Optional.of(sums));
     reading.namesPaths = namesPaths;
+    reading.observer = observer;
     boolean whole = reading.of(state, Object.class).isPresent();
     sums.values().removeIf(sum -> sum == 0 || !whole);
     return sums;

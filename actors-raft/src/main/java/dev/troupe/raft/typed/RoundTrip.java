@@ -3,6 +3,7 @@ package dev.troupe.raft.typed;
 import java.lang.reflect.Type;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -144,6 +145,8 @@ public final class RoundTrip {
   private static boolean isSamePlain(Shape shape, Object value, Object copy) {
     if (value instanceof String || value instanceof Long || value instanceof Integer) {
       return value.equals(copy);
+    } else if (value instanceof byte[] one && copy instanceof byte[] two) {
+      return Arrays.equals(one, two);
     }
     Shape other = Shape.of(copy.getClass());
     if (!other.isPlain() || shape.plain(value) != other.plain(copy)) {
@@ -154,8 +157,7 @@ public final class RoundTrip {
       return one.flags() == two.flags();
     }
     // The text has what the hash leaves out, such as a zone or a scale.
-    return value.getClass() == copy.getClass()
-        && (value instanceof byte[] || value.toString().equals(copy.toString()));
+    return value.getClass() == copy.getClass() && value.toString().equals(copy.toString());
   }
 
   private Optional<String> objects(Shape shape, Object value, Object copy, Place place) {

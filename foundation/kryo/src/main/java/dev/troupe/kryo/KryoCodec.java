@@ -127,8 +127,11 @@ public final class KryoCodec {
   }
 
   private String encodeForManifest(KryoLane lane, Object message) {
-    lane.kryo.written = Collections.newSetFromMap(new IdentityHashMap<>());
+    lane.kryo.written = Collections.newSetFromMap(new IdentityHashMap<>(2));
     encode(lane, message);
+    if (lane.kryo.written.size() == 1) {
+      return lane.kryo.written.iterator().next().text();
+    }
     return lane.kryo.written.stream().map(Layout::text).sorted().collect(Collectors.joining());
   }
 
