@@ -4,12 +4,14 @@ import dev.troupe.bench.everyday.Checkout;
 import dev.troupe.bench.everyday.EverydayTable;
 import dev.troupe.bench.everyday.EverydayTurn;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.network.Deployment;
 import dev.troupe.bench.work.Stints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -18,7 +20,7 @@ import picocli.CommandLine.ParameterException;
     name = EverydayCommand.NAME,
     description = {
       "Measures what users wait for every day, beside an earlier commit.",
-      "That is a start, idle nodes, a listing, small files, a first job, and a leader's kill."
+      "That is a start, idle nodes, a first job, commands and copies, and a leader's kill."
     })
 final class EverydayCommand extends ReportingCommand {
 
@@ -36,7 +38,7 @@ final class EverydayCommand extends ReportingCommand {
       names = "--files",
       paramLabel = "N",
       defaultValue = "2000",
-      description = "Tiny files to put (default: ${DEFAULT-VALUE}).")
+      description = "Small files to copy; 0 leaves out all commands (default: ${DEFAULT-VALUE}).")
   private int files;
 
   @Option(
@@ -67,9 +69,11 @@ final class EverydayCommand extends ReportingCommand {
       description = "Runs of each checkout (default: ${DEFAULT-VALUE}).")
   private int runs;
 
+  @Mixin private RoundTripOption roundTrip;
+
   @Override
   public Integer call() throws Exception {
-    reporting.within("--files", files, 1, 40_000);
+    reporting.within("--files", files, 0, 40_000);
     reporting.within("--rest", rest, 0, Bounds.MAX_SECONDS);
     reporting.within("--idle", idle, 1, Bounds.MAX_SECONDS);
     reporting.within("--kills", kills, 0, 1_000);
@@ -84,28 +88,33 @@ final class EverydayCommand extends ReportingCommand {
     Stints stints = new Stints(ours.name(), beside);
     var plan =
         new EverydayTurn.Plan(Duration.ofSeconds(rest), Duration.ofSeconds(idle), files, kills);
+    StringBuilder memory = new StringBuilder();
     for (int run = 0; run < runs; run++) {
       for (Checkout checkout : both) {
-        new EverydayTurn(
-                checkout,
-                plan,
-                reporting.data(NAME),
-                (work, stint) -> {
-                  stints.add(work, checkout.name(), stint);
-                  reporting.progress(
-                      checkout.name()
-                          + ", "
-                          + work.name()
-                          + ": "
-                          + stint.time().toMillis()
-                          + " ms");
-                })
-            .run();
+        long resident =
+            new EverydayTurn(
+                    new Deployment(checkout.launcher(), roundTrip.deployment().roundTrip()),
+                    plan,
+                    reporting.data(NAME),
+                    (work, stint) -> {
+                      stints.add(work, checkout.name(), stint);
+                      reporting.progress(
+                          checkout.name()
+                              + ", "
+                              + work.name()
+                              + ": "
+                              + stint.time().toMillis()
+                              + " ms");
+                    })
+                .run();
+        memory.append(
+            "%n%s: an idle node has %s MB resident"
+                .formatted(checkout.name(), resident / 1_000_000));
       }
     }
     reporting.end(
         NAME,
-        EverydayTable.of(stints, ours.name(), beside),
+        EverydayTable.of(stints, ours.name(), beside) + memory,
         Map.of(
             "beside", beside, "files", files, "rest", rest, "idle", idle, "kills", kills, "runs",
             runs),

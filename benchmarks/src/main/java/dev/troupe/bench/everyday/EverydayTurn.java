@@ -3,13 +3,16 @@ package dev.troupe.bench.everyday;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
-import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Nodes;
 import dev.troupe.bench.launch.PortRow;
 import dev.troupe.bench.launch.ProcessorTime;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.network.Deployment;
+import dev.troupe.bench.network.InitCluster;
+import dev.troupe.bench.node.ProcessMemory;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
@@ -40,80 +43,74 @@ public final class EverydayTurn {
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
   private static final int PORTS = 40;
-  private static final int LISTINGS = 3;
-  private static final int FILES_IN_FOLDER = 100;
 
   private final Plan plan;
-  private final TroupeNodes nodes;
+  private final Nodes nodes;
   private final BiConsumer<Work, Stint> results;
 
   /** The folder is emptied. */
-  public EverydayTurn(Checkout checkout, Plan plan, Path folder, BiConsumer<Work, Stint> results) {
+  public EverydayTurn(
+      Deployment deployment, Plan plan, Path folder, BiConsumer<Work, Stint> results) {
     this.plan = plan;
-    this.nodes = new TroupeNodes(checkout.launcher(), folder, "");
+    this.nodes = deployment.nodes(folder, "");
     this.results = results;
   }
 
-  /** Fails if an answer is wrong. */
-  public void run() throws IOException, InterruptedException {
+  /** Returns the resident bytes of the largest idle node. Fails if an answer is wrong. */
+  public long run() throws IOException, InterruptedException {
     Folders.empty(nodes.folder());
+    long resident = 0;
     AtExit end = AtExit.of(nodes::close);
     try (end) {
-      int port = PortRow.free(PORTS);
-      measure(new Work("up", "start"), 1, () -> nodes.up(port, 3));
+      measure(new Work("up", "start"), 1, this::start);
       Thread.sleep(plan.rest().toMillis());
       measure(
           new Work("idle", "second"),
           plan.idle().toSeconds(),
           () -> Thread.sleep(plan.idle().toMillis()));
-      list();
+      for (ProcessHandle node : processes()) {
+        resident = Math.max(resident, ProcessMemory.of(node.pid()).resident().orElse(0));
+      }
       countWords();
       awaitCompilers();
-      putFiles();
-      for (int kill = 0; kill < plan.kills(); kill++) {
-        if (kill > 0) {
-          nodes.revive();
-        }
-        Thread.sleep(plan.idle().toMillis() / 2);
-        killLeader(kill);
+      if (plan.files() > 0) {
+        new CommandWorks(nodes.folder(), this::command).run(plan.files());
+      }
+      if (nodes instanceof TroupeNodes local) {
+        killLeaders(local);
       }
     }
     Folders.delete(nodes.folder());
+    return resident;
+  }
+
+  private void start() throws IOException, InterruptedException {
+    if (nodes instanceof TroupeNodes local) {
+      local.up(PortRow.free(PORTS), 3);
+    } else {
+      nodes.start(3);
+    }
+  }
+
+  private void command(Work work, long amount, List<String> words)
+      throws IOException, InterruptedException {
+    String[] options = words.stream().skip(1).toArray(String[]::new);
+    measure(work, amount, () -> nodes.troupe(LIMIT, words.get(0), options));
+  }
+
+  private void killLeaders(TroupeNodes local) throws IOException, InterruptedException {
+    for (int kill = 0; kill < plan.kills(); kill++) {
+      if (kill > 0) {
+        local.revive();
+      }
+      Thread.sleep(plan.idle().toMillis() / 2);
+      killLeader(kill);
+    }
   }
 
   /** The JIT compilers go on for seconds after a work, which would count for the next one. */
   private void awaitCompilers() throws InterruptedException {
     Thread.sleep(plan.idle().toMillis());
-  }
-
-  private void list() throws IOException, InterruptedException {
-    measure(
-        new Work("gfs ls", "command"),
-        LISTINGS,
-        () -> {
-          for (int i = 0; i < LISTINGS; i++) {
-            nodes.troupe(LIMIT, "gfs", "ls", "/");
-          }
-        });
-  }
-
-  private void putFiles() throws IOException, InterruptedException {
-    Path tree = nodes.folder().resolve("tree");
-    long bytes = 0;
-    for (int i = 0; i < plan.files(); i++) {
-      Path folder = Files.createDirectories(tree.resolve("folder-" + i / FILES_IN_FOLDER));
-      bytes += Files.size(Files.writeString(folder.resolve("file-" + i), "line " + i + "\n"));
-    }
-    measure(
-        new Work("gfs put -r", "file"),
-        plan.files(),
-        () -> nodes.troupe(LIMIT, "gfs", "put", "-r", tree.toString(), "/tree"));
-    JsonNode sum =
-        Json.MAPPER
-            .readTree(nodes.troupe(LIMIT, "gfs", "du", "-s", "--json", "/tree"))
-            .at("/files/0");
-    expect(plan.files(), sum.path("files").asInt());
-    expect(bytes, sum.path("length").asLong());
   }
 
   private void countWords() throws IOException, InterruptedException {
@@ -192,6 +189,9 @@ public final class EverydayTurn {
 
   /** From their files, since a command that asks for them would be measured too. */
   private List<ProcessHandle> processes() throws IOException {
+    if (nodes instanceof InitCluster) {
+      return nodes.processes();
+    }
     List<ProcessHandle> all = new ArrayList<>();
     for (String node : List.of("n1", "n2", "n3")) {
       PidFile.running(nodes.folder().resolve(node).resolve("node.pid")).ifPresent(all::add);
