@@ -152,6 +152,12 @@ final class WarmUpCommand implements Callable<Integer> {
             new String[] {"fs", "ls", data},
             new String[] {"gfs", "get", data, "/a", local},
             new String[] {"gfs", "put", data, "--replication=1", local, "/b"},
+            new String[] {"gfs", "fsck", data},
+            new String[] {"fs", "put", data, local, "/b"},
+            new String[] {"fs", "rm", data, "/b"},
+            new String[] {"kv", "get", data, "table"},
+            new String[] {"zk", "create", data, "/b"},
+            new String[] {"zk", "ls", data, "/"},
             new String[] {"gfs", "rm", data, "--for-good", "/b"})) {
       execute(line);
     }
