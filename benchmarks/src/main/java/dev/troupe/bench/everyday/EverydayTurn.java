@@ -179,11 +179,12 @@ public final class EverydayTurn {
             timed.counts()));
   }
 
-  /** By the nodes, their tasks, and the commands, which are children of this JVM. */
+  /** By the nodes, their tasks, and the commands, which are this JVM's children that have ended. */
   private Duration used() throws IOException {
     Duration ofNodes = new ProcessorTime(processes()).used();
     return ofNodes
         .plus(new ProcessorTime(List.of(ProcessHandle.current())).used())
+        .minus(new ProcessorTime(ProcessHandle.current().children().toList()).used())
         .minus(ProcessorTime.own());
   }
 
