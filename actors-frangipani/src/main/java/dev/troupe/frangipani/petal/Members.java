@@ -81,12 +81,12 @@ final class Members {
 
   /** As {@link #confirm}, in a round that other partitions may share. */
   void confirmRead(Runnable whenConfirmed) {
-    confirmations.add(this, whenConfirmed);
-  }
-
-  /** Takes what the same servers have just told another partition. */
-  void learnFreeSpace(Members other) {
-    free.putAll(other.free);
+    confirmations.add(
+        answered -> confirm(() -> answered.accept(Map.copyOf(free))),
+        told -> {
+          free.putAll(told);
+          whenConfirmed.run();
+        });
   }
 
   /** Reads from the own disk. Damaged bytes come from another member, if one has them. */
