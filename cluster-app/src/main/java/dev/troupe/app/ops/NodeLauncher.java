@@ -106,9 +106,7 @@ public final class NodeLauncher {
           "-Dsun.misc.unsafe.memory.access=allow",
           "-Dio.netty.tryReflectionSetAccessible=true");
 
-  /** Even an idle node goes through its whole young generation, which then stays in memory. */
-  private static final long MAX_YOUNG_MEGABYTES = 170;
-
+  private static final String HEAP = "-Xms%sm -Xmx%<sm -XX:+UseSerialGC";
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   private final Optional<String> javaOptions;
@@ -133,12 +131,7 @@ public final class NodeLauncher {
         DefaultHeap.of(cluster.data(), cluster.places().size(), DefaultHeap.memoryBytes());
     long size = cluster.isWorker(place.name()) ? heap.worker() : heap.voter();
     int processors = Runtime.getRuntime().availableProcessors() / cluster.places().size();
-    return heapOptions(DefaultHeap.withRoles(size, processors, roles(place.configFile())));
-  }
-
-  private static String heapOptions(long megabytes) {
-    return "-Xms%sm -Xmx%<sm -Xmn%sm -XX:+UseSerialGC"
-        .formatted(megabytes, Math.min(megabytes / 3, MAX_YOUNG_MEGABYTES));
+    return HEAP.formatted(DefaultHeap.withRoles(size, processors, roles(place.configFile())));
   }
 
   private static List<String> roles(Path file) {
@@ -159,7 +152,7 @@ public final class NodeLauncher {
     int nodes = Integer.parseInt(args[0]);
     int processors = Runtime.getRuntime().availableProcessors() / nodes;
     long heap = DefaultHeap.ofSingleNode(DefaultHeap.memoryBytes() / nodes, processors, roles);
-    options(roles, args[1].isEmpty() ? heapOptions(heap) : args[1]).forEach(System.out::println);
+    options(roles, args[1].isEmpty() ? HEAP.formatted(heap) : args[1]).forEach(System.out::println);
   }
 
   private static List<String> options(List<String> roles, String given) {
