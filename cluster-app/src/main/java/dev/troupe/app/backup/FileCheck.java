@@ -5,6 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.Screen;
 import dev.troupe.app.TextTable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,7 +51,19 @@ final class FileCheck {
   }
 
   private static String reason(IOException e) {
+    if (e instanceof EOFException) {
+      return "it is cut short";
+    }
     return e instanceof NoSuchFileException ? "it is missing" : Failures.text(e);
+  }
+
+  /** Gzip's checksum does not notice a piece that another sound file has replaced. */
+  private static void requireLength(Entry file, int piece, long found) throws IOException {
+    long most = file.chunkSize() > 0 ? file.chunkSize() : file.length();
+    long expected = Math.min(most, file.length() - piece * most);
+    if (file.kind() == Entry.Kind.FILE && found != expected) {
+      throw new IOException("it has " + found + " bytes in place of " + expected);
+    }
   }
 
   private final class Pass {
@@ -77,10 +90,11 @@ final class FileCheck {
     }
 
     private Entry check(Entry entry) throws IOException {
-      for (String name : entry.pieces()) {
+      for (int index = 0; index < entry.pieces().size(); index++) {
+        String name = entry.pieces().get(index);
         if (begin(Pieces.shortName(name))) {
           try (InputStream in = pieces.open(name)) {
-            in.transferTo(OutputStream.nullOutputStream());
+            requireLength(entry, index, in.transferTo(OutputStream.nullOutputStream()));
           } catch (IOException e) {
             damaged.add(Pieces.shortName(name));
             screen.line(

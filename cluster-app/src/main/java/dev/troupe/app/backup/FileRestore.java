@@ -48,6 +48,9 @@ final class FileRestore {
         folders.add(parent);
       }
     }
+    if (!files.selection().isAll()) {
+      service.makeFoldersAbove(files.selection().to());
+    }
     SharedFiles shared = new SharedFiles(files);
     Instant taken = restoreEach(it -> !shared.shares(it) && !shared.isInSnapshot(it));
     forGroups(

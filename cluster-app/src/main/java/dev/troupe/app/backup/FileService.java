@@ -45,6 +45,9 @@ public interface FileService extends AutoCloseable {
    */
   void create(Entry entry, Pieces pieces) throws IOException;
 
+  /** Makes those that are missing, unless {@link #create} does that by itself. */
+  default void makeFoldersAbove(String path) throws IOException {}
+
   /** Whether {@link #createSmall} takes it. */
   default boolean isSmall(Entry entry) {
     return false;

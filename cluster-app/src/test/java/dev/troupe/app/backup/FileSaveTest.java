@@ -109,6 +109,15 @@ class FileSaveTest {
   }
 
   @Test
+  void aSoundPieceOfAnotherLengthIsDamage() throws IOException {
+    save(file("/a", out -> out.write(1)));
+    GzipFile.write(pieces().file(Pieces.name("/a")), false, out -> out.write(new byte[2]));
+
+    assertThatThrownBy(() -> check("/")).hasMessageContaining("1 of its pieces");
+    assertThat(said.toString()).contains("a piece of /a: it has 2 bytes in place of 1");
+  }
+
+  @Test
   void aFileThatHasMovedCountsAsLacking() throws IOException {
     FileService live = new Snapshot(List.of(), List.of("/moved"));
     assertThat(new FileSave(list(), pieces(), screen).from(live, "name").lacking()).isOne();

@@ -1,5 +1,7 @@
 package dev.troupe.app.backup.services;
 
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry;
 import dev.troupe.app.backup.Entry.Kind;
@@ -7,6 +9,7 @@ import dev.troupe.app.backup.Entry.Xattr;
 import dev.troupe.app.backup.FileService;
 import dev.troupe.app.backup.Pieces;
 import dev.troupe.app.backup.Pieces.Piece;
+import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.frangipani.Attributes;
@@ -197,10 +200,27 @@ final class FrangipaniBackup implements FileService {
         live.await(fs -> fs.symlink(entry.path(), entry.target()));
         setAttributes(entry.path(), entry);
       }
-      case HARD_LINK -> live.await(fs -> fs.link(entry.path(), entry.target()));
+      case HARD_LINK -> link(entry);
       case FILE, RECORDS -> createFile(entry, pieces);
       case FIFO, SOCKET, CHARACTER_DEVICE, BLOCK_DEVICE -> createSpecial(entry);
     }
+  }
+
+  /** A resumed restore keeps the files that are there, so the link's file may be another by now. */
+  private void link(Entry entry) {
+    FileStatus file = live.await(fs -> fs.stat(entry.target(), false));
+    if (!file.modified().equals(Instant.parse(entry.modified()))) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "%s is a hard link to %s, which is no longer the saved file. Move that away, and add --resume"
+              .formatted(entry.path(), entry.target()));
+    }
+    live.await(fs -> fs.link(entry.path(), entry.target()));
+  }
+
+  @Override
+  public void makeFoldersAbove(String path) throws IOException {
+    FileTrees.makeFolder(connection.path(path).getParent());
   }
 
   /** Frangipani makes no rename durable before the file's bytes, so this needs no sync. */

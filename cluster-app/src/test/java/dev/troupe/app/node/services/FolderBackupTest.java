@@ -207,6 +207,30 @@ class FolderBackupTest {
   }
 
   @Test
+  void aRestoreMakesMissingFoldersAndLinksNoNameToAnotherFile() throws Exception {
+    startAnew("one", "");
+    Files.createDirectory(fs("/d"));
+    Files.createLink(fs("/d/b"), Files.writeString(fs("/d/a"), "saved"));
+    syncFs();
+    troupe(0, "backup --only frangipani ~/bak");
+
+    troupe(0, "restore ~/bak --path /d --to /new/er/d");
+    assertThat(Files.isSameFile(fs("/new/er/d/a"), fs("/new/er/d/b"))).isTrue();
+
+    Files.delete(fs("/d/a"));
+    Files.delete(fs("/d/b"));
+    Files.writeString(fs("/d/a"), "other");
+    syncFs();
+    assertThat(troupe(1, "restore ~/bak --path /d --resume")).contains("no longer the saved file");
+    assertThat(Files.exists(fs("/d/b"))).isFalse();
+
+    Files.move(fs("/d/a"), fs("/d/other"));
+    syncFs();
+    troupe(0, "restore ~/bak --path /d --resume");
+    assertThat(Files.readString(fs("/d/b"))).isEqualTo("saved");
+  }
+
+  @Test
   void laterBackupsCopyOnlyWhatIsNewAndTheLastOneIsRestored() throws Exception {
     startAnew("old", "");
     fill();
