@@ -212,7 +212,7 @@ final class FrangipaniBackup implements FileService {
     if (!file.modified().equals(Instant.parse(entry.modified()))) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "%s is a hard link to %s, which is no longer the saved file. Move that away, and add --resume"
+          "%s is a hard link to %s, which is not the saved file. Move that away, and add --resume"
               .formatted(entry.path(), entry.target()));
     }
     live.await(fs -> fs.link(entry.path(), entry.target()));

@@ -221,7 +221,7 @@ class FolderBackupTest {
     Files.delete(fs("/d/b"));
     Files.writeString(fs("/d/a"), "other");
     syncFs();
-    assertThat(troupe(1, "restore ~/bak --path /d --resume")).contains("no longer the saved file");
+    assertThat(troupe(1, "restore ~/bak --path /d --resume")).contains("is not the saved file");
     assertThat(Files.exists(fs("/d/b"))).isFalse();
 
     Files.move(fs("/d/a"), fs("/d/other"));
