@@ -119,11 +119,10 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
     </dependency>
-    <!-- What jraft uses of Netty. It looks for epoll by these classes, and takes NIO without its library. -->
+    <!-- Netty, for jraft and for TLS. jraft looks for epoll by these classes, and takes NIO without its library. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

@@ -11,6 +11,8 @@
   <logger name="org.apache.zookeeper.ZooKeeper" level="WARN" />
   <logger name="org.apache.zookeeper.ClientCnxn" level="ERROR" />
   <logger name="org.apache.zookeeper.ClientCnxnSocket" level="WARN" />
+  <logger name="org.apache.zookeeper.ClientCnxnSocketNetty" level="WARN" />
+  <logger name="org.apache.zookeeper.common.ClientX509Util" level="ERROR" />
   <logger name="org.apache.zookeeper.common.X509Util" level="WARN" />
   <logger name="org.apache.zookeeper.client" level="WARN" />
   <!-- So would what a client of ours tells. -->

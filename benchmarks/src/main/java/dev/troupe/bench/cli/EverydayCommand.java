@@ -19,8 +19,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = EverydayCommand.NAME,
     description = {
-      "Measures what users wait for every day, beside an earlier commit.",
-      "That is a start, idle nodes, a first job, commands and copies, and a leader's kill."
+      "Measures what users wait for every day, alone or beside an earlier commit.",
+      "That is a start, idle nodes, a first job, copies, a leader's kill, ports and commands."
     })
 final class EverydayCommand extends ReportingCommand {
 
@@ -29,17 +29,26 @@ final class EverydayCommand extends ReportingCommand {
   @Option(
       names = "--beside",
       paramLabel = "COMMIT",
-      defaultValue = "0.3",
-      description =
-          "A release or commit, which is built once, or the folder of a checkout (default: ${DEFAULT-VALUE}).")
+      description = "A release or commit, which is built once, or the folder of a checkout.")
   private String beside;
+
+  @Option(names = "--only-calls", description = "Time only the ports and the small commands.")
+  private boolean onlyCalls;
 
   @Option(
       names = "--files",
       paramLabel = "N",
       defaultValue = "2000",
-      description = "Small files to copy; 0 leaves out all commands (default: ${DEFAULT-VALUE}).")
+      description = "Small files to copy; 0 leaves out all copies (default: ${DEFAULT-VALUE}).")
   private int files;
+
+  @Option(
+      names = "--calls",
+      paramLabel = "SECONDS",
+      defaultValue = "2",
+      description =
+          "Length of each work at a port; 0 leaves out the ports and the small commands (default: ${DEFAULT-VALUE}).")
+  private int calls;
 
   @Option(
       names = "--rest",
@@ -74,50 +83,52 @@ final class EverydayCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     reporting.within("--files", files, 0, 40_000);
+    reporting.within("--calls", calls, 0, Bounds.MAX_SECONDS);
     reporting.within("--rest", rest, 0, Bounds.MAX_SECONDS);
     reporting.within("--idle", idle, 1, Bounds.MAX_SECONDS);
     reporting.within("--kills", kills, 0, 1_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     Checkout ours = new Checkout("this one", Launcher.path(spec));
-    List<Checkout> both = List.of(other(ours), ours);
-    for (Checkout checkout : both) {
+    List<Checkout> all = beside == null ? List.of(ours) : List.of(other(ours), ours);
+    for (Checkout checkout : all) {
       reporting.progress("building " + checkout.launcher().getParent() + ", unless it is built");
       TroupeNodes.version(checkout.launcher());
     }
     reporting.begin();
-    Stints stints = new Stints(ours.name(), beside);
+    Stints stints = new Stints(ours.name(), all.get(0).name());
     var plan =
-        new EverydayTurn.Plan(Duration.ofSeconds(rest), Duration.ofSeconds(idle), files, kills);
+        new EverydayTurn.Plan(
+            Duration.ofSeconds(rest),
+            Duration.ofSeconds(idle),
+            files,
+            kills,
+            Duration.ofSeconds(calls));
     StringBuilder memory = new StringBuilder();
     for (int run = 0; run < runs; run++) {
-      for (Checkout checkout : both) {
-        long resident =
-            new EverydayTurn(
+      for (Checkout checkout : all) {
+ EverydayTurn turn = new EverydayTurn(
                     new Deployment(checkout.launcher(), roundTrip.deployment().roundTrip()),
                     plan,
                     reporting.data(NAME),
                     (work, stint) -> {
                       stints.add(work, checkout.name(), stint);
                       reporting.progress(
-                          checkout.name()
-                              + ", "
-                              + work.name()
-                              + ": "
-                              + stint.time().toMillis()
-                              + " ms");
-                    })
-                .run();
-        memory.append(
-            "%n%s: an idle node has %s MB resident"
-                .formatted(checkout.name(), resident / 1_000_000));
+                          "%s, %s: %.2f ms".formatted(checkout.name(), work.name(), 1_000 / stint.perSecond()));
+                    });
+        if (!onlyCalls) {
+          memory.append("%n%s: an idle node has %s MB resident".formatted(checkout.name(), turn.withDefaultRoles() / 1_000_000));
+        }
+        if (calls > 0) {
+          turn.withAllRoles();
+        }
       }
     }
     reporting.end(
         NAME,
-        EverydayTable.of(stints, ours.name(), beside) + memory,
+        EverydayTable.of(stints, all.stream().map(Checkout::name).toList()) + memory,
         Map.of(
-            "beside", beside, "files", files, "rest", rest, "idle", idle, "kills", kills, "runs",
-            runs),
+            "beside", beside == null ? "" : beside, "files", files, "calls", calls, "rest", rest, "idle", idle, "kills",
+            kills, "runs", runs),
         stints.summary(),
         stints.samples());
     return 0;

@@ -21,6 +21,10 @@ final class CommandWorks {
   private static final List<String> SMALL =
       List.of(
           "status",
+          "members",
+          "shards",
+          "chains",
+          "users list",
           "kv put key value",
           "kv get key",
           "zk create /znode value",
@@ -28,7 +32,9 @@ final class CommandWorks {
           "gfs ls /",
           "fs ls /",
           "mr list",
-          "gfs fsck");
+          "gfs fsck",
+          "vm list",
+          "sql VALUES(1)");
 
   private final Path folder;
   private final Timer timer;
@@ -39,11 +45,25 @@ final class CommandWorks {
     this.timer = timer;
   }
 
-  /** Fails if a copy differs from its original. */
-  void run(int files) throws IOException, InterruptedException {
+  /** Needs nodes with all roles. */
+  void small() throws IOException, InterruptedException {
     for (String command : SMALL) {
-      timer.time(new Work(command, "command"), 1, List.of(command.split(" ", -1)));
+      time(command, command);
     }
+    Path rows = Files.writeString(folder.resolve("rows.csv"), "id,name\n1,a\n2,b\n");
+    timer.time(
+        new Work("gfs put", "command"), 1, List.of("gfs", "put", rows.toString(), "/rows.csv"));
+    time("mr convert", "mr convert /rows.csv /rows");
+    time("table describe", "table describe /rows");
+    time("table delete", "table delete --where id=1 /rows");
+  }
+
+  private void time(String name, String command) throws IOException, InterruptedException {
+    timer.time(new Work(name, "command"), 1, List.of(command.split(" ", -1)));
+  }
+
+  /** Fails if a copy differs from its original. */
+  void copies(int files) throws IOException, InterruptedException {
     Path tree = folder.resolve("tree");
     for (int i = 0; i < files; i++) {
       write(tree.resolve("folder-" + i / FILES_IN_FOLDER + "/file-" + i), smallSize());

@@ -20,8 +20,9 @@ public final class EverydayTable {
 
   private EverydayTable() {}
 
-  /** Of the medians of all runs. */
-  public static String of(Stints stints, String ours, String other) {
+  /** Of the medians of all runs. The shares are of the first checkout's costs. */
+  public static String of(Stints stints, List<String> checkouts) {
+    String other = checkouts.get(0);
     TextTable table =
         new TextTable(
             "work",
@@ -36,13 +37,13 @@ public final class EverydayTable {
             "syncs",
             "share");
     for (Work work : stints.works()) {
-      for (String system : List.of(other, ours)) {
+      for (String system : checkouts) {
         List<String> cells = new ArrayList<>(List.of(work.name(), system, work.unit()));
         for (ToDoubleFunction<Stint> cost : COSTS) {
           double median = stints.spread(work, system, cost).median();
           cells.add(number(median));
           cells.add(
-              system.equals(ours)
+              !system.equals(other)
                   ? number(median / stints.spread(work, other, cost).median())
                   : "");
         }

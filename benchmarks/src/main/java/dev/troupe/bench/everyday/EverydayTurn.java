@@ -12,6 +12,7 @@ import dev.troupe.bench.launch.ProcessorTime;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.network.Deployment;
 import dev.troupe.bench.network.InitCluster;
+import dev.troupe.bench.network.Login;
 import dev.troupe.bench.node.ProcessMemory;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.StopWatch;
@@ -34,8 +35,9 @@ public final class EverydayTurn {
    * The sizes of the works.
    *
    * @param rest between the start and the idle work
+   * @param calls how long each work at a port lasts
    */
-  public record Plan(Duration rest, Duration idle, int files, int kills) {}
+  public record Plan(Duration rest, Duration idle, int files, int kills, Duration calls) {}
 
   private interface Step {
     void run() throws IOException, InterruptedException;
@@ -45,20 +47,24 @@ public final class EverydayTurn {
   private static final int PORTS = 40;
 
   private final Plan plan;
-  private final Nodes nodes;
+  private final Deployment deployment;
+  private final Path folder;
+  private Nodes nodes;
   private final BiConsumer<Work, Stint> results;
 
   /** The folder is emptied. */
   public EverydayTurn(
       Deployment deployment, Plan plan, Path folder, BiConsumer<Work, Stint> results) {
     this.plan = plan;
-    this.nodes = deployment.nodes(folder, "");
+    this.deployment = deployment;
+    this.folder = folder;
     this.results = results;
   }
 
   /** Returns the resident bytes of the largest idle node. Fails if an answer is wrong. */
-  public long run() throws IOException, InterruptedException {
-    Folders.empty(nodes.folder());
+  public long withDefaultRoles() throws IOException, InterruptedException {
+    Folders.empty(folder);
+    nodes = deployment.nodes(folder, "");
     long resident = 0;
     AtExit end = AtExit.of(nodes::close);
     try (end) {
@@ -74,14 +80,38 @@ public final class EverydayTurn {
       countWords();
       awaitCompilers();
       if (plan.files() > 0) {
-        new CommandWorks(nodes.folder(), this::command).run(plan.files());
+        new CommandWorks(nodes.folder(), this::command).copies(plan.files());
       }
       if (nodes instanceof TroupeNodes local) {
         killLeaders(local);
-      }
-    }
-    Folders.delete(nodes.folder());
-    return resident;
+}
+}
+Folders.delete(folder);
+return resident;
+  }
+
+  /** Times the ports and the small commands on new nodes. */
+  public void withAllRoles() throws IOException, InterruptedException {
+    nodes = deployment.nodes(folder, "");
+    AtExit end = AtExit.of(nodes::close);
+    try (end) {
+      nodes.start(3, "--with=craq,aurora,vm");
+      awaitCompilers();
+      Optional<Login> login =
+          nodes instanceof InitCluster secured ? Optional.of(secured.login()) : Optional.empty();
+      PortClients clients = new PortClients(nodes.cluster().places().get(0), login);
+      PortWorks ports = new PortWorks(plan.calls(), new StopWatch(processes()), results);
+      ports.run("Redis", clients.redis());
+      ports.run("ZooKeeper", clients.zooKeeper());
+      ports.run("memcached", clients.memcached());
+      ports.run("PostgreSQL", clients.postgres());
+      ports.run("Hrana", clients.hrana());
+      ports.run("WebHDFS", clients.webHdfs());
+      ports.run("SFTP", clients.sftp(folder));
+      awaitCompilers();
+      new CommandWorks(folder, this::command).small();
+}
+Folders.delete(folder);
   }
 
   private void start() throws IOException, InterruptedException {

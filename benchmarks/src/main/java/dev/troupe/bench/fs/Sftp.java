@@ -22,7 +22,7 @@ import org.apache.sshd.sftp.client.fs.SftpFileSystem;
 import org.apache.sshd.sftp.server.SftpSubsystemFactory;
 
 /** A stock SSHD server over a local folder, and the client for it and for the nodes' ports. */
-final class Sftp implements AutoCloseable {
+public final class Sftp implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -30,7 +30,7 @@ final class Sftp implements AutoCloseable {
   private final SshServer server = SshServer.setUpDefaultServer();
   private final SshClient client = SshClient.setUpDefaultClient();
 
-  Sftp(Path folder) throws IOException {
+  public Sftp(Path folder) throws IOException {
     server.setHost(LOOPBACK);
     server.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
     server.setPublickeyAuthenticator(null);
@@ -55,8 +55,13 @@ final class Sftp implements AutoCloseable {
 
   /** The root, over a new connection that speaks version 3 as OpenSSH does. */
   Path connect(int port) throws IOException {
-    ClientSession session = client.connect("bench", LOOPBACK, port).verify(LIMIT).getSession();
-    session.addPasswordIdentity(password);
+    return connect(LOOPBACK, port, "bench", password);
+  }
+
+  /** Likewise for any host and user. */
+  public Path connect(String host, int port, String user, String secret) throws IOException {
+    ClientSession session = client.connect(user, host, port).verify(LIMIT).getSession();
+    session.addPasswordIdentity(secret);
     session.auth().verify(LIMIT);
     return SftpClientFactory.instance()
         .createSftpFileSystem(session, SftpVersionSelector.fixedVersionSelector(3))
@@ -64,7 +69,7 @@ final class Sftp implements AutoCloseable {
   }
 
   /** {@code force} on SSHD's channels sends nothing. */
-  static void sync(SftpFileSystem files, Path file) throws IOException {
+  public static void sync(SftpFileSystem files, Path file) throws IOException {
     try (SftpClient sftp = files.getClient();
         SftpClient.CloseableHandle handle = sftp.open(file.toString(), SftpClient.OpenMode.Write)) {
       sftp.getExtension(OpenSSHFsyncExtension.class).fsync(handle);

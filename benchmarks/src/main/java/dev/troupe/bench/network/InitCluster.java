@@ -94,6 +94,11 @@ public final class InitCluster implements Nodes {
     return top().resolve("admin");
   }
 
+  /** The administrator's, once the nodes are started. */
+  public Login login() throws IOException {
+    return Login.ofAdministrator(admin());
+  }
+
   @Override
   public Path folder() {
     return folder;
