@@ -360,7 +360,7 @@ class FloorsTest {
     assertThat(HOUSE.that(PLAYED))
         .extracting(JavaClass::getName)
         .contains(
-            "dev.troupe.gfs.master.ActiveMaster",
+            "dev.troupe.gfs.master.VolatileState",
             "dev.troupe.gfs.master.chunks.Leases",
             "dev.troupe.mapreduce.coordinator.Scheduler");
   }

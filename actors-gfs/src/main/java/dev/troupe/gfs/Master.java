@@ -1,6 +1,6 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -34,7 +34,7 @@ public final class Master {
       NodeClock clock,
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
-    return BatchQueue.withOwnStandby(
+    return MasterNode.withOwnStandby(
         new Setup(settings, network, clock, random, watcher, Peers.NONE, Runnable::run),
         Standby.create(settings, random));
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -52,7 +52,7 @@ class MasterBatchesTest {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          return BatchQueue.withOwnStandby(
+          return MasterNode.withOwnStandby(
               new Setup(
                   gfs,
                   watched(network),

@@ -10,7 +10,7 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Status;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -77,7 +77,7 @@ public final class MasterWorld implements AutoCloseable {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          return BatchQueue.withOwnStandby(
+          return MasterNode.withOwnStandby(
               new Setup(
                   gfs, network, network, world.random(), now -> status = now, peers, Runnable::run),
               Standby.create(gfs, world.random()));

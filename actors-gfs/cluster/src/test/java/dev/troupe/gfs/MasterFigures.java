@@ -8,7 +8,7 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.FolderRow;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.chunks.Servers;
@@ -158,7 +158,7 @@ final class MasterFigures {
             GfsNode.ROLE,
             GfsActors.MASTER,
             run ->
-                BatchQueue.create(
+                MasterNode.create(
                     new Setup(
                         settings,
                         run.network(),

@@ -2,7 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -265,7 +265,7 @@ public final class LargeCluster {
         context -> {
           GfsSettings gfs = GfsSettings.of(context.getSystem().settings().config());
           NodeClock clock = new SimulatedNetwork(world);
-          return BatchQueue.withOwnStandby(
+          return MasterNode.withOwnStandby(
               new Setup(
                   gfs,
                   network,

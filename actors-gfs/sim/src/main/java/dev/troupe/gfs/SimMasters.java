@@ -1,6 +1,6 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -61,7 +61,7 @@ final class SimMasters {
   private Behavior<Command> running() {
     masters++;
     ActorRef<MasterCommand> master =
-        context.spawn(BatchQueue.create(setup, standbys.get(masters % 2)), "master-" + masters);
+        context.spawn(MasterNode.create(setup, standbys.get(masters % 2)), "master-" + masters);
     context.watchWith(master, Command.STOPPED);
     return Behaviors.receive(Command.class)
         .onMessageEquals(Command.TAKE_OVER, () -> stopping(master))

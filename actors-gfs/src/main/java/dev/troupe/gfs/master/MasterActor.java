@@ -8,7 +8,6 @@ import dev.troupe.gfs.master.log.LogPosition;
 import dev.troupe.gfs.master.log.OperationLog;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.metadata.Checkpoint;
-import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
@@ -33,15 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The master (§2.3). Its operation log is its journal (§2.6.3), in the plugins of {@link
- * MastersJournal}. It begins with the state that the {@link Standby} has read, and then it is
- * active: {@link ActiveMaster}. The {@code CheckpointWriter} saves that state beside it.
- *
- * <p>It takes a batch at a time from {@link BatchQueue}, which stands before it: so one sync, or
- * one confirmation of its lead, serves all that came while the last one was under way. It lives
- * once; where its journal fails, the queue starts a new one.
+ * The event-sourced child of the master (§2.3). Its journal is the operation log (§2.6.3), in the
+ * plugins of {@link MastersJournal}. It begins with the metadata that the {@link Standby} has read,
+ * and takes one batch at a time. So one sync, or one confirmation of its lead, serves all that came
+ * while the last batch was under way. It stops if its journal fails.
  */
-final class MasterActor extends EventSourcedBehavior<MasterActor.Batch, GfsEvent.Batch, Metadata> {
+final class MasterActor
+    extends EventSourcedBehavior<MasterActor.Batch, GfsEvent.Batch, DurableState> {
 
   /**
    * What has come since the last batch.
@@ -55,36 +52,33 @@ final class MasterActor extends EventSourcedBehavior<MasterActor.Batch, GfsEvent
   private final Setup setup;
   private final MastersJournal journal;
   private final Address self;
-  private final ActorRef<MasterCommand> queue;
+  private final ActorRef<MasterCommand> parent;
   private final ActorContext<Batch> context;
-  private ActiveMaster active;
+  private final DurableState initial;
+
+  /** Null until the recovery has ended. */
+  private VolatileState active;
 
   private long sinceNanos;
-
-  /** Not Pekko's empty state, which it would keep in the heap for as long as the actor lives. */
-  private LogPosition position;
-
-  /** The state after the events that are being written; null during the recovery. */
-  private Metadata decided;
 
   private MasterActor(
       ActorContext<Batch> context,
       Setup setup,
       Address self,
-      ActorRef<MasterCommand> queue,
+      ActorRef<MasterCommand> parent,
       LogPosition position) {
     super(PersistenceId.ofUniqueId(OperationLog.EVENTS));
     this.setup = setup;
     this.context = context;
     this.journal = MastersJournal.of(context.getSystem());
     this.self = self;
-    this.queue = queue;
-    this.position = position;
+    this.parent = parent;
+    this.initial = new DurableState(position);
   }
 
   static Behavior<Batch> create(
-      Setup setup, Address self, ActorRef<MasterCommand> queue, LogPosition position) {
-    return Behaviors.setup(context -> new MasterActor(context, setup, self, queue, position));
+      Setup setup, Address self, ActorRef<MasterCommand> parent, LogPosition position) {
+    return Behaviors.setup(context -> new MasterActor(context, setup, self, parent, position));
   }
 
   @Override
@@ -98,18 +92,18 @@ final class MasterActor extends EventSourcedBehavior<MasterActor.Batch, GfsEvent
   }
 
   @Override
-  public Metadata emptyState() {
-    return Metadata.EMPTY;
+  public DurableState emptyState() {
+    return initial;
   }
 
   @Override
-  public CommandHandler<Batch, GfsEvent.Batch, Metadata> commandHandler() {
-    return newCommandHandlerBuilder().forAnyState().onAnyCommand(this::onBatch);
+  public CommandHandler<Batch, GfsEvent.Batch, DurableState> commandHandler() {
+    return this::onBatch;
   }
 
-  private Effect<GfsEvent.Batch, Metadata> onBatch(Batch batch) {
+  private Effect<GfsEvent.Batch, DurableState> onBatch(DurableState state, Batch batch) {
     NodeClock clock = setup.clock();
-    Turn turn = new Turn(position.state(), clock.monotonicNanos(), clock.wallMillis());
+    Turn turn = new Turn(state.position().state(), clock.monotonicNanos(), clock.wallMillis());
 
     expectChunkServers(turn, batch);
     for (GfsMessage.ToMaster message : batch.messages()) {
@@ -122,10 +116,10 @@ final class MasterActor extends EventSourcedBehavior<MasterActor.Batch, GfsEvent
     MasterStatus status = batch.tick() ? active.status(turn) : null;
     if (!turn.changesNothing()) {
       // The journal refuses the writes of a replaced master, which is as good as a confirmation.
-      decided = turn.state();
-      return Effect().persist(turn.batches()).thenRun(now -> finish(turn, status, position));
+      state.expect(turn.state());
+      return Effect().persist(turn.batches()).thenRun(now -> finish(turn, status, now.position()));
     }
-    LogPosition unchanged = position;
+    LogPosition unchanged = state.position();
     if (turn.sendsNothing()) {
       finish(turn, status, unchanged);
     } else {
@@ -149,66 +143,57 @@ final class MasterActor extends EventSourcedBehavior<MasterActor.Batch, GfsEvent
     try {
       turn.sendAll(setup.network());
     } finally {
-      queue.tell(new BatchQueue.Ready(status, reached));
+      parent.tell(new MasterState.BatchDone(status, reached));
     }
   }
 
   @Override
-  public EventHandler<Metadata, GfsEvent.Batch> eventHandler() {
-    return (state, event) -> onEvent(event, lastSequenceNumber(context));
-  }
-
-  /** An event is applied once: by the standby, or when it is decided, or else here. */
-  private Metadata onEvent(GfsEvent.Batch event, long sequence) {
-    if (decided != null) {
-      position = new LogPosition(decided, sequence);
-    } else if (sequence > position.sequence()) {
-      position = position.after(event, sequence);
-    }
-    return position.state();
+  public EventHandler<DurableState, GfsEvent.Batch> eventHandler() {
+    return (state, event) -> state.apply(event, lastSequenceNumber(context));
   }
 
   @Override
-  public SignalHandler<Metadata> signalHandler() {
+  public SignalHandler<DurableState> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.instance(), state -> onRecovered())
+        .onSignal(RecoveryCompleted.instance(), state -> onRecovered(state.position()))
         .onSignal(
-            SnapshotCompleted.class, (state, done) -> queue.tell(new BatchQueue.Marked(position)))
+            SnapshotCompleted.class,
+            (state, done) -> parent.tell(new MasterState.Marked(state.position())))
         .onSignal(SnapshotFailed.class, MasterActor::onSnapshotFailed)
         .build();
   }
 
-  private void onRecovered() {
+  private void onRecovered(LogPosition position) {
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
     Audit audit = Audit.get(context.getSystem());
-    active = new ActiveMaster(setup.settings(), setup.peers(), self, setup.random(), audit, nanos);
+    active = new VolatileState(setup.settings(), setup.peers(), self, setup.random(), audit, nanos);
     sinceNanos = nanos;
 
-    queue.tell(new BatchQueue.Ready(null, position));
+    parent.tell(new MasterState.Recovered(position));
   }
 
   /** The operation log stays as it is, so nothing is lost; but the next start takes longer. */
-  private static void onSnapshotFailed(Metadata state, SnapshotFailed failed) {
+  private static void onSnapshotFailed(DurableState state, SnapshotFailed failed) {
     LOG.warn("The master's checkpoint is not written", failed.getFailure());
   }
 
   @Override
-  public boolean shouldSnapshot(Metadata state, GfsEvent.Batch event, long sequence) {
+  public boolean shouldSnapshot(DurableState state, GfsEvent.Batch event, long sequence) {
     return sequence % setup.settings().master().snapshotEvents() == 0;
   }
 
   @Override
-  public SnapshotAdapter<Metadata> snapshotAdapter() {
+  public SnapshotAdapter<DurableState> snapshotAdapter() {
     return new SnapshotAdapter<>() {
       @Override
-      public Object toJournal(Metadata state) {
+      public Object toJournal(DurableState state) {
         return new Checkpoint.Mark();
       }
 
       @Override
-      public Metadata fromJournal(Object snapshot) {
-        return position.state();
+      public DurableState fromJournal(Object snapshot) {
+        return initial;
       }
     };
   }

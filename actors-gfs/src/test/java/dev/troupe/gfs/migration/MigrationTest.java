@@ -11,8 +11,8 @@ import dev.troupe.gfs.GfsKryo;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.ReplicaReport;
-import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.VolatileState;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.GivenAnswers;
@@ -161,8 +161,8 @@ class MigrationTest {
   @Test
   void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
     Address master = new Address("n0", "", 0, GfsActors.MASTER);
-    ActiveMaster active =
-        new ActiveMaster(
+    VolatileState active =
+        new VolatileState(
             GfsSettings.of(ConfigFactory.load()),
             Peers.NONE,
             master,

@@ -8,7 +8,7 @@ import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.MasterStatus;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
@@ -103,7 +103,7 @@ final class MasterHost implements Peers {
   private Behavior<?> begin(Masters.Run run) {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
     MasterRun own = new MasterRun(run, node.network());
-    return BatchQueue.create(
+    return MasterNode.create(
         new Setup(
             settings,
             own,

@@ -13,7 +13,7 @@ import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.HeapRules;
 import dev.troupe.gfs.MasterCommand;
 import dev.troupe.gfs.MasterWorld;
-import dev.troupe.gfs.master.BatchQueue;
+import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Checkpoint;
@@ -65,7 +65,7 @@ class CheckpointsTest {
                   message ->
                       MasterWorld.unbundle(message).forEach(one -> answers.put(one.id(), one)));
           return node(
-              BatchQueue.withOwnStandby(
+              MasterNode.withOwnStandby(
                   new Setup(
                       SETTINGS,
                       network,

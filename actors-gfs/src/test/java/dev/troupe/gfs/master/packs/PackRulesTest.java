@@ -13,8 +13,8 @@ import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.PackContent;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.common.SharedName;
-import dev.troupe.gfs.master.ActiveMaster;
 import dev.troupe.gfs.master.Peers;
+import dev.troupe.gfs.master.VolatileState;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.FileEntry;
@@ -204,7 +204,7 @@ class PackRulesTest {
 
   private KryoMessage answer(GfsMessage.MasterRequest request) {
     Turn own = new Turn(turn.state(), 0, 1);
-    new ActiveMaster(settings, Peers.NONE, CLIENT, new SplittableRandom(1), new Audit(), 0)
+    new VolatileState(settings, Peers.NONE, CLIENT, new SplittableRandom(1), new Audit(), 0)
         .take(own, request);
     List<KryoMessage> sent = new ArrayList<>();
     own.sendAll(

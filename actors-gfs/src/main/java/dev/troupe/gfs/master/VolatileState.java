@@ -42,12 +42,12 @@ import dev.troupe.net.audit.Audit;
 import java.util.random.RandomGenerator;
 
 /**
- * The master once it has recovered. It has all that a crash makes the master forget: who the
- * chunkservers are, what they have, and who holds leases (§2.6.2). It hands each message to the
- * part for its conversation: {@link LeaseRequests} for a write, {@link NamespaceChanges} for a
- * change of names, {@link RequestRouter} for a lookup, and {@link ChunkServerMessages}.
+ * All that a crash makes the master forget: who the chunkservers are, what they have, and who holds
+ * leases (§2.6.2). It hands each message to the part for its conversation: {@link LeaseRequests}
+ * for a write, {@link NamespaceChanges} for a change of names, {@link RequestRouter} for a lookup,
+ * and {@link ChunkServerMessages}.
  */
-public final class ActiveMaster {
+public final class VolatileState {
 
   private final GfsSettings settings;
   private final Servers servers;
@@ -79,7 +79,7 @@ public final class ActiveMaster {
    * @param self where chunkservers answer
    * @param sinceNanos when this life of the master began
    */
-  public ActiveMaster(
+  public VolatileState(
       GfsSettings settings,
       Peers peers,
       Address self,
