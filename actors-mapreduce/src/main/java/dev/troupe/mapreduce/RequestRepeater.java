@@ -5,12 +5,10 @@ import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
-import dev.troupe.net.ResendBackoff;
+import dev.troupe.net.PendingCalls;
+import dev.troupe.net.PendingCalls.Pending;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -50,6 +48,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   }
 
   private static final class Open {
+    final long id;
     final MapReduceMessage request;
 
     /** Null for the registry. */
@@ -58,8 +57,6 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     final Duration timeout;
     final Predicate<ToClient> awaited;
     final CompletableFuture<ToClient> answer;
-    final ResendBackoff backoff = new ResendBackoff();
-    long sinceNanos;
 
     /** Why it was not granted so far; null if there was no answer. */
     String refusal;
@@ -67,13 +64,13 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     /** When the first refusal came. */
     long refusedNanos;
 
-    Open(MapReduceMessage request, Address node, Duration timeout, Ask ask, long sinceNanos) {
+    Open(long id, MapReduceMessage request, Address node, Duration timeout, Ask ask) {
+      this.id = id;
       this.request = request;
       this.node = node;
       this.timeout = timeout;
       this.awaited = ask.awaited();
       this.answer = ask.answer();
-      this.sinceNanos = sinceNanos;
     }
 
     void fail(boolean again, String text) {
@@ -87,7 +84,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   private final Supplier<List<Address>> registry;
   private final String name;
   private final Address self;
-  private final SortedMap<Long, Open> open = new TreeMap<>();
+  private final PendingCalls<Open> open = new PendingCalls<>();
   private long lastId;
 
   private RequestRepeater(
@@ -153,10 +150,14 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
 
   private Behavior<Command> onAsk(Ask ask, Address node, Duration timeout) {
     long id = ++lastId;
-    Open asked = new Open(ask.question().of(self, id), node, timeout, ask, clock.monotonicNanos());
-    open.put(id, asked);
+    Open asked = new Open(id, ask.question().of(self, id), node, timeout, ask);
+    open.add(id, asked, deadline(asked));
     send(asked);
     return this;
+  }
+
+  private long deadline(Open asked) {
+    return clock.monotonicNanos() + asked.timeout.toNanos();
   }
 
   private List<Address> places(Open asked) {
@@ -168,15 +169,14 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   }
 
   private Behavior<Command> onAnswer(ToClient answer) {
-    Open asked = open.get(answer.id());
+    Pending<Open> asked = open.get(answer.id());
     if (asked == null) {
       return this;
     }
     if (!(answer instanceof Refused refused)) {
       onGranted(asked, answer);
     } else if (refused.text().equals(JobRefusedException.PLANNING)) {
-      asked.backoff.reset();
-      asked.sinceNanos = clock.monotonicNanos();
+      asked.extend(deadline(asked.call()));
     } else {
       onRefused(asked, refused);
     }
@@ -184,11 +184,12 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   }
 
   /** Refusals have their own clock, or a job whose planning always fails would wait for ever. */
-  private void onRefused(Open asked, Refused refused) {
+  private void onRefused(Pending<Open> pending, Refused refused) {
+    Open asked = pending.call();
     long now = clock.monotonicNanos();
     if (asked.refusal == null) {
       asked.refusedNanos = now;
-      asked.backoff.reset();
+      pending.heard();
     }
     asked.refusal = refused.text();
     if (!refused.again() || now - asked.refusedNanos >= asked.timeout.toNanos()) {
@@ -197,38 +198,37 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     }
   }
 
-  private void onGranted(Open asked, ToClient answer) {
+  private void onGranted(Pending<Open> pending, ToClient answer) {
+    Open asked = pending.call();
     if (asked.awaited.test(answer)) {
       open.remove(answer.id());
       asked.answer.complete(answer);
     } else {
-      asked.sinceNanos = clock.monotonicNanos();
       asked.refusal = null;
-      asked.backoff.reset();
+      pending.extend(deadline(asked));
     }
   }
 
   private Behavior<Command> onAgain() {
-    long now = clock.monotonicNanos();
-    for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
-      Open asked = all.next();
-      if (asked.answer.isCancelled()) {
-        all.remove();
-      } else if (now - asked.sinceNanos < asked.timeout.toNanos()) {
-        if (asked.backoff.tick(places(asked))) {
-          send(asked);
-        }
-      } else {
-        all.remove();
-        asked.fail(true, asked.refusal == null ? silence(asked) : asked.refusal);
-      }
-    }
+    open.tick(
+        clock.monotonicNanos(),
+        asked -> asked.fail(true, asked.refusal == null ? silence(asked) : asked.refusal),
+        this::repeat);
     return this;
+  }
+
+  private void repeat(Pending<Open> pending) {
+    Open asked = pending.call();
+    if (asked.answer.isCancelled()) {
+      open.remove(asked.id);
+    } else if (pending.isDue(places(asked))) {
+      send(asked);
+    }
   }
 
   private Behavior<Command> onStop() {
     network.unregister(name);
-    open.values().forEach(asked -> asked.fail(true, "the client was closed"));
+    open.calls().forEach(asked -> asked.fail(true, "the client was closed"));
     return this;
   }
 

@@ -1,14 +1,12 @@
 package dev.troupe.vmft;
 
-import dev.troupe.net.ResendBackoff;
+import dev.troupe.net.PendingCalls;
+import dev.troupe.net.PendingCalls.Pending;
 import dev.troupe.vmft.VmException.Reason;
 import dev.troupe.vmft.VmMessage.Answer;
 import dev.troupe.vmft.VmMessage.Order;
 import dev.troupe.vmft.VmMessage.Refused;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,11 +42,11 @@ final class Client extends AbstractBehavior<Client.Input> {
     TICK
   }
 
-  private record Open(Call call, long since, ResendBackoff backoff) {}
+  private record Open(Call call, long since) {}
 
   private final Host host;
   private final Runnable onTick;
-  private final Map<Long, Open> calls = new LinkedHashMap<>();
+  private final PendingCalls<Open> calls = new PendingCalls<>();
   private long ticks;
 
   private Client(ActorContext<Input> context, Host host, Runnable onTick) {
@@ -79,19 +77,22 @@ final class Client extends AbstractBehavior<Client.Input> {
     if (calls.size() >= MOST_CALLS) {
       fail(call, Reason.REFUSED, MOST_CALLS + " calls are waiting on this node");
     } else {
-      calls.put(call.order().id(), new Open(call, ticks, new ResendBackoff()));
+      calls.add(
+          call.order().id(),
+          new Open(call, ticks),
+          ticks + host.settings().ticks(call.limit()) + 1);
       host.sendToArbiter(call.order());
     }
     return this;
   }
 
   private Behavior<Input> onAnswer(Answer answer) {
-    Open open = calls.get(answer.order());
+    Pending<Open> open = calls.get(answer.order());
     if (open == null) {
       return this;
     }
-    open.backoff().reset();
-    Call call = open.call();
+    open.heard();
+    Call call = open.call().call();
     try {
       if (answer instanceof Refused refused) {
         fail(call, refused.reason(), refused.message());
@@ -109,17 +110,19 @@ final class Client extends AbstractBehavior<Client.Input> {
 
   private Behavior<Input> onTick() {
     ticks++;
-    for (Open open : List.copyOf(calls.values())) {
-      long age = ticks - open.since();
-      if (age > host.settings().ticks(open.call().limit())) {
-        calls.remove(open.call().order().id());
-        fail(open.call(), Reason.UNAVAILABLE, open.call().late().get());
-      } else if (age % REPEAT_TICKS == 0 && open.backoff().tick(host.arbiter().get())) {
-        host.sendToArbiter(open.call().order());
-      }
-    }
+    calls.tick(
+        ticks,
+        open -> fail(open.call(), Reason.UNAVAILABLE, open.call().late().get()),
+        this::repeat);
     onTick.run();
     return this;
+  }
+
+  private void repeat(Pending<Open> pending) {
+    Open open = pending.call();
+    if ((ticks - open.since()) % REPEAT_TICKS == 0 && pending.isDue(host.arbiter().get())) {
+      host.sendToArbiter(open.call().order());
+    }
   }
 
   private static void fail(Call call, Reason reason, String message) {

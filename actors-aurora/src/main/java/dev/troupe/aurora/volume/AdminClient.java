@@ -9,10 +9,9 @@ import dev.troupe.aurora.volume.VolumeMessage.Refused;
 import dev.troupe.aurora.volume.VolumeMessage.ToAdmin;
 import dev.troupe.aurora.volume.VolumeMessage.ToManager;
 import dev.troupe.aurora.volume.VolumeMessage.Working;
-import dev.troupe.net.ResendBackoff;
-import java.util.LinkedHashMap;
+import dev.troupe.net.PendingCalls;
+import dev.troupe.net.PendingCalls.Pending;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +42,7 @@ final class AdminClient implements VolumeAdmin {
 
   private record Caller(Consumer<ToAdmin> answer, Consumer<Exception> failure) {}
 
-  private record Call(long number, ToManager order, long deadline, ResendBackoff backoff, Caller to)
-      implements Input {
+  private record Call(long number, ToManager order, long deadline, Caller to) implements Input {
     boolean isStatus() {
       return order instanceof Order it && it.kind() == Order.Kind.STATUS;
     }
@@ -55,7 +53,7 @@ final class AdminClient implements VolumeAdmin {
   private final AtomicLong numbers;
 
   /** Only the actor touches it. */
-  private final Map<Long, Call> calls = new LinkedHashMap<>();
+  private final PendingCalls<Call> calls = new PendingCalls<>();
 
   /** The call whose request for the status was sent last. */
   private long asking;
@@ -99,7 +97,7 @@ final class AdminClient implements VolumeAdmin {
     CompletableFuture<T> result = new CompletableFuture<>();
     Caller to =
         new Caller(answer -> result.complete(read.apply(answer)), result::completeExceptionally);
-    Call call = new Call(number, order, host.deadline(), new ResendBackoff(), to);
+    Call call = new Call(number, order, host.deadline(), to);
     actor.tell(call);
     return result;
   }
@@ -112,10 +110,13 @@ final class AdminClient implements VolumeAdmin {
           } else if (input instanceof ToAdmin answer) {
             Optional.ofNullable(calls.get(answer.call())).ifPresent(call -> onAnswer(call, answer));
           } else {
-            List.copyOf(calls.values()).forEach(this::repeat);
+            calls.tick(
+                host.now(),
+                call -> fail(call, "the manager has not answered in time"),
+                this::repeat);
           }
           askForStatus();
-          if (!calls.isEmpty() && !timers.isTimerActive(Signal.REPEAT)) {
+          if (calls.size() > 0 && !timers.isTimerActive(Signal.REPEAT)) {
             timers.startSingleTimer(Signal.REPEAT, host.settings.tick().multipliedBy(2));
           }
           return Behaviors.same();
@@ -124,7 +125,7 @@ final class AdminClient implements VolumeAdmin {
 
   private void begin(Call call) {
     if (calls.size() < MOST_CALLS) {
-      calls.put(call.number(), call);
+      calls.add(call.number(), call, call.deadline() + 1);
       if (!call.isStatus()) {
         host.sendToManager(call.order());
       }
@@ -134,8 +135,8 @@ final class AdminClient implements VolumeAdmin {
   }
 
   private void askForStatus() {
-    if (!calls.containsKey(asking)) {
-      calls.values().stream()
+    if (calls.get(asking) == null) {
+      calls.calls().stream()
           .filter(Call::isStatus)
           .reduce((older, newer) -> newer)
           .ifPresent(
@@ -146,33 +147,33 @@ final class AdminClient implements VolumeAdmin {
     }
   }
 
-  private void onAnswer(Call call, ToAdmin answer) {
-    if (call.isStatus()) {
-      List<Call> earlier =
-          calls.values().stream()
-              .takeWhile(it -> it.number() != call.number())
-              .filter(Call::isStatus)
-              .toList();
-      earlier.forEach(it -> calls.remove(it.number()).to().answer().accept(answer));
-    }
-    calls.remove(call.number());
+  private void onAnswer(Pending<Call> pending, ToAdmin answer) {
+    Call call = pending.call();
     if (answer instanceof Working) {
-      calls.put(
-          call.number(),
-          new Call(call.number(), call.order(), host.deadline(), new ResendBackoff(), call.to()));
-    } else if (answer instanceof Refused refused) {
+      pending.extend(host.deadline() + 1);
+      return;
+    }
+    if (call.isStatus()) {
+      calls.calls().stream()
+          .takeWhile(it -> it.number() != call.number())
+          .filter(Call::isStatus)
+          .forEach(earlier -> end(earlier, answer));
+    }
+    end(call, answer);
+  }
+
+  private void end(Call call, ToAdmin answer) {
+    calls.remove(call.number());
+    if (answer instanceof Refused refused) {
       call.to().failure().accept(new IllegalStateException(refused.why()));
     } else {
       call.to().answer().accept(answer);
     }
   }
 
-  private void repeat(Call call) {
-    if (host.now() > call.deadline()) {
-      calls.remove(call.number());
-      fail(call, "the manager has not answered in time");
-    } else if ((!call.isStatus() || call.number() == asking)
-        && call.backoff().tick(host.manager())) {
+  private void repeat(Pending<Call> pending) {
+    Call call = pending.call();
+    if ((!call.isStatus() || call.number() == asking) && pending.isDue(host.manager())) {
       host.sendToManager(call.order());
     }
   }
