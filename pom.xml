@@ -100,9 +100,9 @@
     <roaring.version>1.8.0</roaring.version>         <!-- the bitmaps in Delta Lake's deletion vectors -->
     <arrow.version>18.3.0</arrow.version>            <!-- only its schema's messages, which pyarrow and polars note in Parquet -->
     <commons-compress.version>1.28.0</commons-compress.version> <!-- gzip, bzip2 and dependent lz4 blocks in a job's files -->
-    <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; in tests a real user of java.nio.file -->
+    <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; deletes trees; in tests a real user of java.nio.file -->
     <commons-lang3.version>3.21.0</commons-lang3.version> <!-- needed by it; pinned so that one is on the path -->
-    <commons-codec.version>1.23.0</commons-codec.version> <!-- likewise -->
+    <commons-codec.version>1.23.0</commons-codec.version> <!-- likewise; MurmurHash3, which orders the store's keys -->
     <zstd-jni.version>1.5.7-9</zstd-jni.version>     <!-- zstd in a job's files: the reference library, which reads long windows -->
     <lz4-java.version>1.11.2</lz4-java.version>      <!-- lz4 in a job's files; the maintained fork of org.lz4 -->
     <asm.version>9.10.1</asm.version>                <!-- finds the classes that a job's jars lack; the version that Endive needs -->
@@ -134,6 +134,7 @@
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <jfreechart.version>1.5.6</jfreechart.version>   <!-- the benchmarks' drawing; not shipped -->
     <awaitility.version>4.3.0</awaitility.version>   <!-- the tests' waits for other threads and processes -->
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
@@ -743,6 +744,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jfree</groupId>
+        <artifactId>jfreechart</artifactId>
+        <version>${jfreechart.version}</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

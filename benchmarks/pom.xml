@@ -205,6 +205,10 @@
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jfree</groupId>
+      <artifactId>jfreechart</artifactId>
+    </dependency>
   </dependencies>
 
   <!-- What `./troupe bench` runs: target/benchmarks.jar, which names target/troupe/lib/*.jar. -->

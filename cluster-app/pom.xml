@@ -256,6 +256,10 @@
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
   </dependencies>
 
   <!-- What `./troupe` runs: target/cluster-app.jar, which names target/troupe/lib/*.jar. -->

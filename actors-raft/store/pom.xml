@@ -29,5 +29,9 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-kryo</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
   </dependencies>
 </project>

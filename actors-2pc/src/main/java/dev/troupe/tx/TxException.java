@@ -1,9 +1,9 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.Failures;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 
@@ -79,9 +79,7 @@ public final class TxException extends RuntimeException {
   }
 
   static Throwable unwrap(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
+    return Failures.cause(failure);
   }
 
   /** The failure and its causes as text for a message. A driver has the reason in the last. */

@@ -8,6 +8,7 @@ import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.frangipani.petal.Usage;
 import dev.troupe.frangipani.rescue.Rescue;
 import dev.troupe.frangipani.rescue.RescueFolder;
+import dev.troupe.net.Failures;
 import dev.troupe.net.NodeWorld;
 import dev.troupe.net.users.Login;
 import java.nio.ByteBuffer;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -171,8 +171,7 @@ public final class FrangipaniClient {
         result.isDone() && !result.isCompletedExceptionally()
             ? null
             : result.handle((value, thrown) -> thrown).join();
-    if ((failure instanceof CompletionException ? failure.getCause() : failure)
-        instanceof FrangipaniException refusal) {
+    if (Failures.cause(failure) instanceof FrangipaniException refusal) {
       throw refusal;
     }
     return result.join();

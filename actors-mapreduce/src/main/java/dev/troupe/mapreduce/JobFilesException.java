@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce;
 
-import java.util.concurrent.CompletionException;
+import dev.troupe.net.Failures;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Something was not done with a file; the message names it, and why. */
@@ -21,13 +21,13 @@ public final class JobFilesException extends RuntimeException {
 
   /** What to tell people after a stage has failed. */
   public static String text(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }
 
   /** Whether it is of no use to try again, after a stage has failed with this. */
   public static boolean isLasting(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     return cause instanceof JobFilesException refused && refused.lasting;
   }
 }

@@ -1,12 +1,12 @@
 package dev.troupe.raft;
 
+import dev.troupe.net.Failures;
 import dev.troupe.raft.RaftApplier.Answered;
 import dev.troupe.raft.RaftApplier.SlowAnswered;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.Logger;
@@ -167,10 +167,7 @@ final class QueryRunner {
         answer,
         (reply, failure) ->
             new SlowAnswered(
-                next,
-                Optional.ofNullable(reply),
-                Optional.ofNullable(
-                    failure instanceof CompletionException ? failure.getCause() : failure)));
+                next, Optional.ofNullable(reply), Optional.ofNullable(Failures.cause(failure))));
   }
 
   void onSlowAnswered(SlowAnswered answered) {

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.net.Backoff;
 import dev.troupe.raft.RaftMessage.InstallSnapshot;
 import dev.troupe.raft.RaftMessage.SnapshotReply;
 import java.io.FileNotFoundException;

@@ -14,6 +14,7 @@ import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.Streams.Stream;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.Failures;
 import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
@@ -43,7 +44,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -245,7 +245,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private Void failed(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     if (cause instanceof Refusal refusal) {
       refuse(refusal);
     } else {

@@ -14,6 +14,7 @@ import dev.troupe.aurora.engine.Limits;
 import dev.troupe.aurora.hrana.Streams.Stream;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.tokens.Tokens;
+import dev.troupe.net.Failures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -260,8 +261,7 @@ final class Pipeline {
         .thenCompose(Supplier::get)
         .handleAsync(
             (value, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause = Failures.cause(failure);
               if (cause == null) {
                 return new Outcome<>(value, null);
               } else if (cause instanceof Refusal || cause instanceof SqlException) {

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.net.Failures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletionException;
@@ -51,7 +52,7 @@ final class Steps {
   }
 
   private static void rethrow(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     throw cause instanceof RuntimeException unchecked ? unchecked : new CompletionException(cause);
   }
 

@@ -1,12 +1,12 @@
 package dev.troupe.cluster.voters;
 
+import dev.troupe.net.Failures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -118,7 +118,7 @@ public record Handovers(
   }
 
   static String reason(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     return String.valueOf(cause.getMessage());
   }
 }

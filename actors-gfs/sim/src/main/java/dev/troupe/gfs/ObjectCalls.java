@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.net.Failures;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.sim.CountedReport;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -58,11 +58,7 @@ final class ObjectCalls {
                   (result, failure) -> {
                     if (!Sim.isUnwinding() && isAlive(call)) {
                       open.remove(call);
-                      end(
-                          operation,
-                          what,
-                          result,
-                          failure instanceof CompletionException ? failure.getCause() : failure);
+                      end(operation, what, result, Failures.cause(failure));
                     }
                   });
         });

@@ -1,8 +1,8 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.Failures;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 
 /** How a call of a user has ended. */
 enum Outcome {
@@ -31,7 +31,7 @@ enum Outcome {
 
   /** Null if it was no refusal of the file system's. */
   static Refusal why(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     return cause instanceof GfsException refused ? refused.why() : null;
   }
 }

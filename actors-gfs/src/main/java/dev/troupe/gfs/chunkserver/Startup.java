@@ -11,6 +11,7 @@ import dev.troupe.gfs.chunkserver.Input.Received;
 import dev.troupe.gfs.chunkserver.Input.Timer;
 import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.net.Address;
+import dev.troupe.net.Failures;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -90,7 +91,7 @@ public record Startup(
   }
 
   private static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException ? failure.getCause() : failure;
+    return Failures.cause(failure);
   }
 
   /** Looks at the disks; until it has, nobody gets an answer. */

@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.net.Failures;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -110,7 +110,7 @@ final class Owners {
   }
 
   private void refused(Interest interest, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     if (!(cause instanceof JobRefusedException refused) || !refused.mayAskAgain()) {
       sim.found(Rule.ACCEPTED, "%s: %s".formatted(interest.job.kind(), cause));
     }

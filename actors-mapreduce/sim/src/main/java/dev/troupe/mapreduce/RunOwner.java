@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.net.Failures;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -73,7 +73,7 @@ final class RunOwner {
   private void heard(JobStatus status, Throwable failure) {
     asked = null;
     if (failure != null) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Throwable cause = Failures.cause(failure);
       if (!(cause instanceof JobRefusedException refused) || !refused.mayAskAgain()) {
         done = true;
         if (!mayBeRefused.test(String.valueOf(cause.getMessage()))) {

@@ -8,11 +8,11 @@ import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.net.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -225,7 +225,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
   private static <T> CompletionStage<T> refusing(CompletionStage<T> stage) {
     return stage.exceptionallyCompose(
         failure -> {
-          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          Throwable cause = Failures.cause(failure);
           return CompletableFuture.failedStage(
               cause instanceof JobFilesException
                   ? cause

@@ -28,6 +28,7 @@ import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.output.OutputRing;
 import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.net.Failures;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -340,7 +340,7 @@ final class AttemptWork {
 
   /** Why a stage of this work has failed, as the coordinator is told. */
   static Fault fault(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     if (cause instanceof TaskFailure task) {
       return task.fault();
     }

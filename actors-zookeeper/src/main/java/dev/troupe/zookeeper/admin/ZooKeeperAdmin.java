@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.admin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.joining;
 
+import dev.troupe.net.Failures;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
@@ -18,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,8 +78,7 @@ public final class ZooKeeperAdmin implements FourLetterWords {
                     .orElseGet(() -> answerOf(command.key(), Survey.NOT_SERVING, Map.of())))
         .exceptionally(
             failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause = Failures.cause(failure);
               return answerOf(
                   command.key(), "this member does not answer: " + cause.getMessage(), Map.of());
             });

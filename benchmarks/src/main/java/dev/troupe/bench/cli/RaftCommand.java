@@ -94,7 +94,7 @@ final class RaftCommand extends ReportingCommand {
     Path file = reporting.folder().resolve(name + ".json");
     new Report(NAME, machine, plan.figures(), plan.peers(), plan.loads(), samples)
         .writeTo(file, now);
-    Path drawing = reporting.folder().resolve(name + ".svg");
+    Path drawing = reporting.folder().resolve(name + ".png");
     new Plot(machine, plan, samples).writeTo(drawing, now);
     err.println("all samples are in " + file + ", and drawn in " + drawing);
     return 0;

@@ -1,2 +1,2 @@
-/** From what was measured to a drawing. */
+/** Draws the samples of {@code bench raft}. */
 package dev.troupe.bench.plot;

@@ -13,15 +13,15 @@ import dev.troupe.bench.result.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilderFactory;
+import org.jfree.chart.JFreeChart;
+import org.jfree.chart.plot.CombinedDomainXYPlot;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.data.xy.YIntervalSeries;
+import org.jfree.data.xy.YIntervalSeriesCollection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 class PlotTest {
 
@@ -33,11 +33,10 @@ class PlotTest {
   private final List<Peer> peers = List.of(Peers.ours(), Peers.others().get(0));
   private final Samples samples = new Samples();
 
-  /** What no writer of XML may take for its own. */
   private final Machine machine =
       new Machine(2, "Linux <6> & \"on\"", "amd64", "17", 0.5, Duration.ofNanos(123_456));
 
-  private Element draw(Load... loads) throws Exception {
+  private Plot plot(Load... loads) {
     List<Load> all = List.of(loads);
     for (int run = 1; run <= RUNS; run++) {
       for (Load load : all) {
@@ -49,12 +48,7 @@ class PlotTest {
     }
     Duration second = Duration.ofSeconds(1);
     Plan plan = new Plan(Layout.SOCKETS, peers, all, RUNS, second, second, 256, folder);
-    Path file = folder.resolve("new").resolve("plot.svg");
-    new Plot(machine, plan, samples).writeTo(file, AT);
-    return DocumentBuilderFactory.newInstance()
-        .newDocumentBuilder()
-        .parse(file.toFile())
-        .getDocumentElement();
+    return new Plot(machine, plan, samples);
   }
 
   private static Sample sample(double perSecond) {
@@ -62,83 +56,19 @@ class PlotTest {
         perSecond, 0, 1_000 / perSecond, 2, 3, OptionalDouble.empty(), OptionalDouble.empty(), 0);
   }
 
-  private static List<Element> samplesIn(Element drawing) {
-    return elements(drawing, "circle").stream()
-        .filter(circle -> circle.getAttribute("class").startsWith("sample"))
-        .toList();
-  }
-
-  private static List<Element> elements(Element in, String name) {
-    NodeList nodes = in.getElementsByTagName(name);
-    return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i)).toList();
-  }
-
   @Test
-  void everySampleIsInIt() throws Exception {
-    Load[] loads = {new Load(true, 1), new Load(true, 64), new Load(false, 16)};
-    List<String> tips = samplesIn(draw(loads)).stream().map(PlotTest::tip).toList();
-    List<String> expected = new ArrayList<>();
-    for (Peer peer : peers) {
-      for (Load load : loads) {
-        for (int run = 1; run <= RUNS; run++) {
-          Sample sample = samples.of(peer.name(), load).get(run - 1);
-          for (Figure figure : Figure.values()) {
-            expected.add(
-                "%s, %d %ss under way, run %d: %s %s"
-                    .formatted(
-                        peer.name(),
-                        load.outstanding(),
-                        load.kind(),
-                        run,
-                        Panel.number(figure.of(sample)),
-                        figure.unit()));
-          }
-        }
-      }
-    }
-    assertThat(tips).containsExactlyInAnyOrderElementsOf(expected);
-  }
+  void eachPointHasTheMedianAndTheRangeOfItsRuns() {
+    JFreeChart chart = plot(new Load(true, 1), new Load(true, 64), new Load(false, 16)).chart(AT);
+    XYPlot rates = ((CombinedDomainXYPlot) chart.getPlot()).getSubplots().get(0);
+    var lines = (YIntervalSeriesCollection) rates.getDataset();
 
-  @Test
-  void allIsInsideAndMoreIsHigher() throws Exception {
-    Element drawing = draw(new Load(true, 1), new Load(true, 1024));
-    List<Element> circles = samplesIn(drawing);
-    assertThat(circles)
-        .allSatisfy(
-            circle -> {
-              assertThat(number(circle, "cx")).isBetween(0.0, Panel.WIDTH);
-              assertThat(number(circle, "cy")).isBetween(0.0, Panel.HEIGHT);
-            });
-    List<Double> rising =
-        circles.stream()
-            .filter(circle -> tip(circle).contains("a second"))
-            .filter(circle -> tip(circle).contains(" 1024 "))
-            .map(circle -> number(circle, "cy"))
-            .toList();
-    // 1, 2, 2 and 4 times as many: the systems' runs, one system after the other
-    assertThat(rising).hasSize(4);
-    assertThat(rising.get(0)).isGreaterThan(rising.get(1));
-    assertThat(rising.get(1)).isEqualTo(rising.get(2));
-    assertThat(rising.get(2)).isGreaterThan(rising.get(3));
-  }
-
-  private static String tip(Element circle) {
-    return elements(circle, "title").get(0).getTextContent();
-  }
-
-  private static double number(Element element, String attribute) {
-    return Double.parseDouble(element.getAttribute(attribute));
-  }
-
-  @Test
-  void theTitleNamesTheMachineAndTheDate() throws Exception {
-    Element drawing = draw(new Load(true, 16));
-    assertThat(elements(drawing, "title").get(0).getTextContent())
-        .contains("2026-01-02T03:04:05Z")
-        .contains(machine.describe());
-    String words =
-        String.join(" ", elements(drawing, "text").stream().map(Element::getTextContent).toList());
-    assertThat(words).contains("2026-01-02T03:04:05Z").contains(machine.describe());
-    assertThat(words).contains("jgroups-raft").contains("may be stale");
+    assertThat(lines.getSeriesCount()).isEqualTo(4);
+    assertThat(lines.getSeriesKey(3).toString()).isEqualTo("jgroups-raft, read (may be stale)");
+    YIntervalSeries ourWrites = lines.getSeries(0);
+    assertThat(ourWrites.getX(1)).isEqualTo(64.0);
+    assertThat(
+            List.of(ourWrites.getYLowValue(1), ourWrites.getYValue(1), ourWrites.getYHighValue(1)))
+        .containsExactly(64_000.0, 96_000.0, 128_000.0);
+    assertThat(chart.getTitle().getText()).contains("2026-01-02T03:04:05Z");
   }
 }

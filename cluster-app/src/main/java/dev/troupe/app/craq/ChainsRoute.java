@@ -7,10 +7,10 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.craq.CraqAdmin;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqStatus;
+import dev.troupe.net.Failures;
 import dev.troupe.net.users.Login;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,8 +57,7 @@ record ChainsRoute(ActorSystem<?> system, CraqAdmin admin) implements NodeServic
               if (failure == null) {
                 return response(200, json(status));
               }
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause = Failures.cause(failure);
               if (cause instanceof TimeoutException) {
                 return error(
                     503, "the chains' manager does not answer; a change may still be made");

@@ -10,6 +10,7 @@ import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
 import dev.troupe.craq.Result;
 import dev.troupe.craq.memcached.MemcachedSettings;
+import dev.troupe.net.Failures;
 import dev.troupe.net.users.Login;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -19,7 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -73,8 +73,7 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
         .thenCompose(it -> it.method().equals(HttpMethods.POST) ? restore(it) : read(it))
         .exceptionally(
             failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause = Failures.cause(failure);
               boolean bad =
                   cause instanceof IllegalArgumentException
                       || cause instanceof BufferUnderflowException;

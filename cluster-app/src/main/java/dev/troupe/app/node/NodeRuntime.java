@@ -5,6 +5,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.settings.ChosenPort;
 import dev.troupe.journal.DamagedJournalException;
+import dev.troupe.net.Backoff;
 import dev.troupe.raft.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,11 +71,14 @@ public final class NodeRuntime {
    */
   public void run() throws Exception {
     try {
-      RestartWait wait = new RestartWait(settings.restartLeast(), settings.restartGreatest());
+      Backoff wait = new Backoff(settings.restartLeast(), settings.restartGreatest());
       for (int generation = 1; stopping.getCount() > 0; generation++) {
         Duration lived = runOnce(generation);
         if (stopping.getCount() > 0) {
-          Duration pause = wait.next(lived.compareTo(STEADY) >= 0);
+          if (lived.compareTo(STEADY) >= 0) {
+            wait.reset();
+          }
+          Duration pause = wait.failed(System.nanoTime());
           LOG.warn(
               "ActorSystem {} has ended though nobody stopped the node; the next begins in {} ms",
               generation,

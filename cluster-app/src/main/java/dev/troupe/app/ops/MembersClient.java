@@ -7,13 +7,11 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.client.NodeRoutes;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Asks a node to change who is in the store's group: {@code POST /members} with an object of {@code
@@ -65,8 +63,6 @@ public final class MembersClient {
           isEarly() ? ExitCode.DEGRADED : ExitCode.FAILED, node + ": " + error);
     }
   }
-
-  private final Map<Optional<RemoteAccess>, HttpClient> clients = new ConcurrentHashMap<>();
 
   /** The request to add a voter. */
   public static ObjectNode add(String member, String host, int port) {
@@ -126,23 +122,31 @@ public final class MembersClient {
 
   private Answer exchange(Place place, String path, ObjectNode change, Duration limit)
       throws IOException {
-    HttpClient http = clients.computeIfAbsent(place.remote(), access -> NodeRoutes.client(place));
-    HttpRequest request =
-        NodeRoutes.request(place, path)
-            .header("Content-Type", "application/json")
-            .timeout(limit.plus(MARGIN))
-            .POST(
-                HttpRequest.BodyPublishers.ofString(
-                    change.deepCopy().put("limitMillis", limit.toMillis()).toString()))
-            .build();
+    byte[] body =
+        change
+            .deepCopy()
+            .put("limitMillis", limit.toMillis())
+            .toString()
+            .getBytes(StandardCharsets.UTF_8);
+    HttpURLConnection http = NodeRoutes.open(place, path, limit.plus(MARGIN));
+    http.setConnectTimeout((int) NodeRoutes.CONNECT_LIMIT.toMillis());
+    http.setRequestProperty("Content-Type", "application/json");
+    http.setDoOutput(true);
+    http.setFixedLengthStreamingMode(body.length); // or the JDK might send the change twice
     try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      int status = response.statusCode();
+      try (OutputStream out = http.getOutputStream()) {
+        out.write(body);
+      }
+      int status = http.getResponseCode();
+      InputStream said = status < 400 ? http.getInputStream() : http.getErrorStream();
       return new Answer(
-          place.name(), status, Json.MAPPER.readTree(status == 404 ? "{}" : response.body()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCode.FAILED, "interrupted", e);
+          place.name(),
+          status,
+          status == 404 || said == null
+              ? Json.MAPPER.createObjectNode()
+              : Json.MAPPER.readTree(said));
+    } finally {
+      http.disconnect();
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
 import dev.troupe.mapreduce.registry.CommandRules;
 import dev.troupe.net.Daemons;
+import dev.troupe.net.Failures;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class CommandEntry {
       end(DriverCall.because(Kind.FAILED, JobStatus.KILLED));
       throw e;
     } catch (RuntimeException | Error e) {
-      Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+      Throwable cause = Failures.cause(e);
       String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
       Optional<JobStatus> last = end(DriverCall.because(Kind.FAILED, why));
       // The registry refuses a killed chain its next step, and its status has the better cause.

@@ -1,7 +1,7 @@
 package dev.troupe.raft.kv;
 
-import dev.troupe.raft.kv.value.Murmur;
 import java.util.Arrays;
+import org.apache.commons.codec.digest.MurmurHash3;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -59,6 +59,6 @@ public final class Key {
   }
 
   static int hash(byte[] bytes, int offset, int length) {
-    return Murmur.hash(bytes, offset, length);
+    return MurmurHash3.hash32x86(bytes, offset, length, 0);
   }
 }

@@ -150,6 +150,7 @@ class ScanTest {
     assertThat(hash("")).isZero();
     assertThat(hash("test")).isEqualTo(0xba6bd213);
     assertThat(hash("Hello, world!")).isEqualTo(0xc0363e43);
+    assertThat(hash("\u00ff\u0080\u00e4\u00fe\u00ff\u0080\u00e4")).isEqualTo(0xe10a57c4);
   }
 
   private static int hash(String text) {

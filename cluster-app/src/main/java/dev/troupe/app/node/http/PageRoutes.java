@@ -9,6 +9,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.Failures;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Shares;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -268,7 +268,7 @@ final class PageRoutes {
   }
 
   private static HttpResponse failed(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Failures.cause(failure);
     String text = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     if (cause instanceof IllegalUriException) {
       return error(StatusCodes.BAD_REQUEST, "the query must be percent-encoded");

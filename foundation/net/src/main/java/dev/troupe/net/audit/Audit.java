@@ -1,11 +1,11 @@
 package dev.troupe.net.audit;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.Failures;
 import java.net.SocketAddress;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -79,9 +79,7 @@ public final class Audit implements Extension {
                 (value, failure) -> {
                   if (failure == null && hadEffect.test(value)) {
                     record(event);
-                  } else if (failure != null
-                      && !hadNoEffect.test(
-                          failure instanceof CompletionException ? failure.getCause() : failure)) {
+                  } else if (failure != null && !hadNoEffect.test(Failures.cause(failure))) {
                     record(event.with(AuditEvent.OUTCOME, AuditEvent.UNKNOWN));
                   }
                 })

@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.version.CodeVersion;
+import dev.troupe.net.Failures;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,7 +111,7 @@ public final class DriverTask implements Mapper<Long, String, String, String> {
           loader.chain(name).orElseThrow(() -> new InvalidJobException(name + " is no chain"));
       return DriverCall.end(new Replay(work, node, files, loader).toEnd(chain));
     } catch (RuntimeException | InterruptedException | LinkageError | AssertionError e) {
-      String why = explained(e instanceof CompletionException ? e.getCause() : e);
+      String why = explained(Failures.cause(e));
       return DriverCall.because(
           DriverCall.Kind.FAILED, why.substring(0, Math.min(LONGEST_ERROR, why.length())));
     }

@@ -3,6 +3,7 @@ package dev.troupe.raft.kv.value;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.commons.codec.digest.MurmurHash3;
 
 /**
  * One element of a collection.
@@ -31,7 +32,7 @@ public record Element(byte[] name, byte[] value, long number, int hash) {
 
   /** A member of a set, or a field of a hash. */
   public static Element named(byte[] name, byte[] value, long place) {
-    return new Element(name, value, place, Murmur.hash(name, 0, name.length));
+    return new Element(name, value, place, MurmurHash3.hash32x86(name));
   }
 
   /** A member of a sorted set. Minus zero becomes zero. */

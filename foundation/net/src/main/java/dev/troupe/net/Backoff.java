@@ -1,52 +1,54 @@
-package dev.troupe.raft;
+package dev.troupe.net;
 
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Waits after a failure, and twice as long after each further one, up to a bound. Times are those
  * of a monotonic clock, in nanoseconds.
  */
-final class Backoff {
+@InternalApi
+public final class Backoff {
 
-  private final long least;
-  private final long most;
+  private final long min;
+  private final long max;
   private long wait;
   private long until;
   private boolean waiting;
 
-  Backoff(Duration least, Duration most) {
-    this.most = most.toNanos();
-    this.least = Math.min(least.toNanos(), this.most);
-    this.wait = this.least;
+  public Backoff(Duration min, Duration max) {
+    this.max = max.toNanos();
+    this.min = Math.min(min.toNanos(), this.max);
+    this.wait = this.min;
   }
 
   /** Waits from now on; for how long. */
-  Duration failed(long now) {
+  public Duration failed(long now) {
     long chosen = wait;
     until = now + chosen;
     waiting = true;
-    wait = Math.min(2 * wait, most);
+    wait = Math.min(2 * wait, max);
     return Duration.ofNanos(chosen);
   }
 
   /** Has failed, and has not gone on yet. */
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return waiting;
   }
 
   /** Has waited for long enough. */
-  boolean isOver(long now) {
+  public boolean isOver(long now) {
     return waiting && now - until >= 0;
   }
 
   /** Tries again: the next failure waits longer. */
-  void goOn() {
+  public void goOn() {
     waiting = false;
   }
 
   /** All is well again: the next failure is a first one. */
-  void reset() {
+  public void reset() {
     waiting = false;
-    wait = least;
+    wait = min;
   }
 }
