@@ -4,7 +4,7 @@ import math
 from replies import Difference, pairs, with_plain_scores
 from resp import Reply
 
-MOST_PAGES = 5000
+MAX_PAGES = 5000
 CONTENTS = {
     "SPOP": ["SMEMBERS"],
     "SRANDMEMBER": ["SMEMBERS"],
@@ -71,7 +71,7 @@ def add_fraction(pair, words):
 def scan_all(connection, words):
     """What all pages hold, once and in order; or the first reply that is no page."""
     name, words, found = words[0], list(words), set()
-    for _ in range(MOST_PAGES):
+    for _ in range(MAX_PAGES):
         reply = connection.call(*words)
         if [item.kind for item in reply.items()] != ["$", "*"]:
             return reply
@@ -83,7 +83,7 @@ def scan_all(connection, words):
         if cursor == "0":
             return Reply("*", [item for entry in sorted(found) for item in entry])
         words[1 if name == "SCAN" else 2] = cursor
-    return Reply("+", f"no end after {MOST_PAGES} pages")
+    return Reply("+", f"no end after {MAX_PAGES} pages")
 
 
 def scan(pair, words):

@@ -107,10 +107,10 @@ class AgeSoak {
 
   /** The node stands still meanwhile, so the figures and the copy are of one moment. */
   private void measureFolder(int round, NodeProbe probe) throws IOException, InterruptedException {
-    Map<String, Long> room;
+    Map<String, Long> space;
     TestCluster.signal("STOP", probe.pid());
     try {
-      room = probe.room();
+      space = probe.space();
       if (round % ROUNDS_IN_A_THIRD % COPY_EVERY == COPY_EVERY - 1) {
         copies.put(round, folder.resolve("copy-" + round));
         NodeProbe.run("cp", "-a", probe.node().data().toString(), copies.get(round).toString());
@@ -118,15 +118,15 @@ class AgeSoak {
     } finally {
       TestCluster.signal("CONT", probe.pid());
     }
-    readings.put(round, Figure.INODES, room.size());
-    readings.put(round, Figure.DISK, sum(room, path -> true));
-    readings.put(round, Figure.STORED, sum(room, path -> !path.matches(JOURNALS)));
-    room.keySet().removeIf(path -> path.matches(REPLICAS));
-    keep("disk", round, room.toString().replace(", ", "\n"));
+    readings.put(round, Figure.INODES, space.size());
+    readings.put(round, Figure.DISK, sum(space, path -> true));
+    readings.put(round, Figure.STORED, sum(space, path -> !path.matches(JOURNALS)));
+    space.keySet().removeIf(path -> path.matches(REPLICAS));
+    keep("disk", round, space.toString().replace(", ", "\n"));
   }
 
-  private static long sum(Map<String, Long> room, Predicate<String> paths) {
-    return room.keySet().stream().filter(paths).mapToLong(room::get).sum();
+  private static long sum(Map<String, Long> space, Predicate<String> paths) {
+    return space.keySet().stream().filter(paths).mapToLong(space::get).sum();
   }
 
   /** For whoever looks for what has grown. */

@@ -36,11 +36,11 @@ class FullDiskStopTest {
     try (SmallDisks disks = SmallDisks.mount(folder, 800);
         TestCluster cluster = new TestCluster(disks.of(1), 1)) {
       Files.writeString(cluster.data().resolve("troupe.conf"), SETTINGS);
-      Path room = cluster.place(1).data().resolve("vm/stop-room");
+      Path space = cluster.place(1).data().resolve("vm/stop-room");
       cluster.up().ok();
       cluster.execute("vm", "run", "" + program, "--port", "0").ok();
       assertThat(ask(cluster)).startsWith("count=1 ");
-      Await.until("room is kept", () -> room.toFile().length() > 2 << 20);
+      Await.until("room is kept", () -> space.toFile().length() > 2 << 20);
       disks.fill(1, "filler", 0);
       cluster.down();
       disks.delete(1, "filler");
@@ -48,7 +48,7 @@ class FullDiskStopTest {
       assertThat(ask(cluster)).startsWith("count=2 ");
 
       // No kept room helps against a folder that is gone.
-      Path vm = room.getParent();
+      Path vm = space.getParent();
       Path away = Files.move(vm, vm.resolveSibling("away"));
       cluster.await("no room is kept", status -> status.toString().contains("no room is kept"));
       ProcessHandle node = LocalCluster.process(cluster.place(1)).orElseThrow();

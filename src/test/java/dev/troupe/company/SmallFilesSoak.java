@@ -27,7 +27,7 @@ class SmallFilesSoak {
   private static final int LINES = 5;
 
   /** A task takes up to 4,000 files, or fewer if slots would stay idle. */
-  private static final int MOST_TASKS = Math.max(48, FILES / 2_000);
+  private static final int MAX_TASKS = Math.max(48, FILES / 2_000);
 
   @TempDir Path folder;
 
@@ -53,7 +53,7 @@ class SmallFilesSoak {
           (counted - stored) / 1e9,
           tasks);
 
-      assertThat(tasks).isBetween(1, MOST_TASKS);
+      assertThat(tasks).isBetween(1, MAX_TASKS);
       assertThat(job.at("/counters/map input records").asLong()).isEqualTo((long) FILES * LINES);
       Path output = folder.resolve("output");
       cluster.execute("gfs", "get", "-r", "/n", output.toString()).expect(0);

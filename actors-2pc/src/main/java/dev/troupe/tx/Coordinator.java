@@ -51,7 +51,7 @@ public final class Coordinator {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
 
   /** So that their list fits a message. Further ones wait at their resources. */
-  private static final int MOST_HEURISTICS = 1024;
+  private static final int MAX_HEURISTICS = 1024;
 
   final SiteLog<CoordinatorState> log;
   final Ended ended = new Ended();
@@ -91,7 +91,7 @@ public final class Coordinator {
     this.sweeper = new Sweeper(setup, indexes);
     this.transitions = transitions;
     this.unknown = new Unknown(this);
-    this.names = new NameLeases(setup, log.state().lives() > 1);
+    this.names = new NameLeases(setup, log.state().incarnations() > 1);
     log.state().committed().forEach((id, decision) -> open.put(id, new Committed(this, decision)));
     log.state().asked().forEach((id, undecided) -> open.put(id, new Aborted(this, undecided)));
     LOG.info(
@@ -290,7 +290,7 @@ public final class Coordinator {
   private void onReport(Report report) {
     HeuristicOutcome outcome = report.outcome();
     if (!log.state().hasHeuristic(outcome.id(), outcome.site())) {
-      if (log.state().heuristicOutcomes().size() >= MOST_HEURISTICS) {
+      if (log.state().heuristicOutcomes().size() >= MAX_HEURISTICS) {
         return;
       }
       List<HeuristicOutcome> all = new ArrayList<>(log.state().heuristicsOf(outcome.id()));

@@ -17,12 +17,12 @@ import org.pcollections.TreePMap;
 /**
  * The coordinator's decisions to commit, each until all its participants have acknowledged.
  *
- * @param identity null before the first life that has one
+ * @param identity null before the first incarnation that has one
  * @param heuristics each until an operator dismisses it
  * @param asked transactions with entities that have not committed, each until its entities know
  */
 record CoordinatorState(
-    long lives,
+    long incarnations,
     TreePMap<TxId, Committed> committed,
     RecentCommits recent,
     Identity identity,
@@ -36,7 +36,7 @@ record CoordinatorState(
 
   @Growing
   record Saved(
-      long lives,
+      long incarnations,
       Map<TxId, Committed> committed,
       Map<Long, TxId> recent,
       Identity identity,
@@ -47,14 +47,16 @@ record CoordinatorState(
   @Override
   public Started start(RandomGenerator random) {
     return new Started(
-        identity != null ? identity : new Identity(random.nextLong(1, Long.MAX_VALUE), lives > 0));
+        identity != null
+            ? identity
+            : new Identity(random.nextLong(1, Long.MAX_VALUE), incarnations > 0));
   }
 
   @Override
   public CoordinatorState after(TxEvent event, TxSettings settings) {
     if (event instanceof Committed decision) {
       return new CoordinatorState(
-          lives,
+          incarnations,
           committed.plus(decision.id(), decision),
           recent.with(decision.id(), settings.keptOutcomes()),
           identity,
@@ -62,10 +64,10 @@ record CoordinatorState(
           asked.minus(decision.id()));
     } else if (event instanceof Asked vote) {
       return new CoordinatorState(
-          lives, committed, recent, identity, heuristics, asked.plus(vote.id(), vote));
+          incarnations, committed, recent, identity, heuristics, asked.plus(vote.id(), vote));
     } else if (event instanceof Forgotten end) {
       return new CoordinatorState(
-          lives,
+          incarnations,
           committed.minus(end.id()),
           recent,
           identity,
@@ -73,7 +75,7 @@ record CoordinatorState(
           asked.minus(end.id()));
     } else if (event instanceof Started start) {
       return new CoordinatorState(
-          lives + 1,
+          incarnations + 1,
           committed,
           recent,
           identity != null ? identity : start.identity(),
@@ -111,7 +113,7 @@ record CoordinatorState(
   @Override
   public Saved snapshot() {
     return new Saved(
-        lives,
+        incarnations,
         new LinkedHashMap<>(committed),
         new LinkedHashMap<>(recent.byNumber()),
         identity,
@@ -123,7 +125,7 @@ record CoordinatorState(
   public CoordinatorState restore(Object snapshot) {
     Saved saved = (Saved) snapshot;
     return new CoordinatorState(
-        saved.lives(),
+        saved.incarnations(),
         TreePMap.from(saved.committed()),
         RecentCommits.of(saved.recent()),
         saved.identity(),

@@ -73,9 +73,9 @@ final class DeathWatchRepair implements Extension {
 
   private static void useUpNumbers(ArteryTransport artery, Address node, long count) {
     // A full buffer would quarantine the node.
-    int most = artery.settings().Advanced().SysMsgBufferSize() / 2;
+    int max = artery.settings().Advanced().SysMsgBufferSize() / 2;
     var nobody = (RemoteActorRef) artery.provider().resolveActorRef(node + "/system/tx-nobody");
-    for (long sent = 0; sent < Math.min(count, most); sent++) {
+    for (long sent = 0; sent < Math.min(count, max); sent++) {
       artery.send(new Watch(nobody, nobody), ActorRef.noSender(), nobody);
     }
   }

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 /**
  * An entity's id in a form that addresses, Cluster Sharding and journals all take: short, not
  * empty, and whole as UTF-8. Most ids are their own key. Journals have keys, so the rule is for
- * life.
+ * incarnation.
  */
 final class EntityKey {
-  private static final int MOST_CHARACTERS = 160;
+  private static final int MAX_CHARACTERS = 160;
   private static final int KEPT_CHARACTERS = 80;
 
   /** No key has more bytes in UTF-8. */
-  static final int MAX_BYTES = 3 * MOST_CHARACTERS;
+  static final int MAX_BYTES = 3 * MAX_CHARACTERS;
 
   private static final Pattern ESCAPE = Pattern.compile("%(....)");
 
@@ -34,7 +34,7 @@ final class EntityKey {
         key.append(next);
       }
     }
-    return key.isEmpty() || key.length() > MOST_CHARACTERS
+    return key.isEmpty() || key.length() > MAX_CHARACTERS
         ? key.substring(0, Math.min(key.length(), KEPT_CHARACTERS)) + "~" + hash(key.toString())
         : key.toString();
   }

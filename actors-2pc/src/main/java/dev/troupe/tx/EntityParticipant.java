@@ -54,7 +54,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  */
 final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent, EntityState> {
   /** Without annexes a recovery reads so many events, half of which have a whole state. */
-  private static final int MOST_EVENTS = 32;
+  private static final int MAX_EVENTS = 32;
 
   /** The coordinator repeats each decision to an entity by itself, so an inquiry can wait. */
   private static final int INQUIRY_TICKS = 8;
@@ -396,7 +396,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
       return RetentionCriteria.disabled();
     }
     return RetentionCriteria.snapshotEvery(
-            Math.min(setup.settings().snapshotEvents(), MOST_EVENTS), 2)
+            Math.min(setup.settings().snapshotEvents(), MAX_EVENTS), 2)
         .withDeleteEventsOnSnapshot();
   }
 }

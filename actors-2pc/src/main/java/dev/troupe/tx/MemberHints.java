@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The hints of Pekko's cluster. A process that was never a member is never suspected. */
 final class MemberHints implements Hints {
-  private static final int MOST_GONE = 1024;
+  private static final int MAX_GONE = 1024;
 
   private final Set<String> gone = new LinkedHashSet<>();
   private Map<String, Directory.Node> members = Map.of();
@@ -15,7 +15,7 @@ final class MemberHints implements Hints {
   synchronized void onChange(Map<String, Directory.Node> now) {
     gone.addAll(members.keySet());
     gone.removeAll(now.keySet());
-    while (gone.size() > MOST_GONE) {
+    while (gone.size() > MAX_GONE) {
       gone.remove(gone.iterator().next());
     }
     members = now;

@@ -31,7 +31,7 @@ final class NameLease implements Hints {
 
   private final TxSetup setup;
   private final String name;
-  private final long life;
+  private final long incarnation;
   private volatile boolean granted;
   private volatile long askedAt;
   private volatile String refusal;
@@ -44,7 +44,7 @@ final class NameLease implements Hints {
   NameLease(TxSetup setup, String name) {
     this.setup = setup;
     this.name = name;
-    this.life = setup.random().nextLong();
+    this.incarnation = setup.random().nextLong();
   }
 
   /** The setup for the process's client and participants. */
@@ -91,7 +91,7 @@ final class NameLease implements Hints {
   private Behavior<SiteCommand> claim(Address self, boolean ends) {
     granted &= !ends;
     if (!granted || setup.hasPassed(RENEWAL, askedAt)) {
-      Claim claim = new Claim(name, life, granted, ends);
+      Claim claim = new Claim(name, incarnation, granted, ends);
       Caller caller = new Caller(self, setup.now());
       setup.coordinator().send(setup.network(), new GetTimestamp(caller, true, claim, null));
     }

@@ -13,7 +13,7 @@ final class NameLeases {
   /** No setting, since the nodes and all applications have to agree on it. */
   static final Duration LEASE = Duration.ofSeconds(4);
 
-  private record Holder(long life, long heardAt) {}
+  private record Holder(long incarnation, long heardAt) {}
 
   private final TxSetup setup;
   private final Map<String, Holder> holders = new HashMap<>();
@@ -29,7 +29,7 @@ final class NameLeases {
   /** Empty while nobody can tell. */
   Optional<Answer> answer(Claim claim, Answer granted) {
     Holder holder = holders.get(claim.name());
-    if (holder != null && holder.life() != claim.life()) {
+    if (holder != null && holder.incarnation() != claim.incarnation()) {
       return Optional.of(new NameHeld(setup.now() - holder.heardAt()));
     } else if (claim.ends()) {
       holders.remove(claim.name());
@@ -37,7 +37,7 @@ final class NameLeases {
     } else if (holder == null && !claim.renews() && !setup.isOver(unknownUntil)) {
       return Optional.empty();
     }
-    holders.put(claim.name(), new Holder(claim.life(), setup.now()));
+    holders.put(claim.name(), new Holder(claim.incarnation(), setup.now()));
     return Optional.of(granted);
   }
 

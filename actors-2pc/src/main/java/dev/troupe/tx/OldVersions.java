@@ -24,15 +24,15 @@ final class OldVersions {
 
   private final NavigableMap<String, ArrayDeque<Old>> byKey = new TreeMap<>();
   private final ArrayDeque<Old> oldestFirst = new ArrayDeque<>();
-  private final long mostBytes;
+  private final long maxBytes;
   private long bytes;
   private long changes;
   private long horizon;
 
   /** Nothing is known of the time before {@code horizon}. */
-  OldVersions(long horizon, long mostBytes) {
+  OldVersions(long horizon, long maxBytes) {
     this.horizon = horizon;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /** The version of all that is read now. */
@@ -45,7 +45,7 @@ final class OldVersions {
     byKey.computeIfAbsent(key, any -> new ArrayDeque<>(1)).add(old);
     oldestFirst.add(old);
     bytes += old.bytes();
-    while (bytes > mostBytes) {
+    while (bytes > maxBytes) {
       Old gone = oldestFirst.remove();
       bytes -= gone.bytes();
       horizon = Math.max(horizon, gone.until());

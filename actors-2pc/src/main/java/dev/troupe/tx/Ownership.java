@@ -47,12 +47,12 @@ final class Ownership {
   /** Returns the branches that have become overdue. */
   List<TxId> onScan(List<BranchXid> prepared) {
     TxSettings settings = setup.settings();
-    Duration patience = Collections.max(List.of(settings.timeLimit(), settings.voteTimeout()));
+    Duration timeout = Collections.max(List.of(settings.timeLimit(), settings.voteTimeout()));
     Map<TxId, Sighting> before = listed;
     listed = new TreeMap<>();
     for (BranchXid xid : prepared) {
       Sighting last = before.get(xid.id());
-      long deadline = last == null ? setup.after(patience) : last.deadline();
+      long deadline = last == null ? setup.after(timeout) : last.deadline();
       listed.put(xid.id(), new Sighting(xid, deadline, setup.isOver(deadline)));
       if (!scanned) {
         atStart.put(xid.id(), xid);
@@ -78,7 +78,8 @@ final class Ownership {
 
   /**
    * Nothing tells whose an unmarked branch is, and an abort leaves no record. So it counts as ours
-   * only if our coordinator and an earlier life can have made it, and nobody else comes for it.
+   * only if our coordinator and an earlier incarnation can have made it, and nobody else comes for
+   * it.
    */
   private boolean mayBeOwn(TxId id) {
     return coordinator != null

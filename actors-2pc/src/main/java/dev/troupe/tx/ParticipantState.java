@@ -20,7 +20,7 @@ import org.pcollections.TreePMap;
  * @param heuristics whether an operator has committed, until the coordinator's decision is known
  */
 record ParticipantState(
-    long lives,
+    long incarnations,
     TreePMap<String, byte[]> rows,
     long latest,
     TreePMap<TxId, Prepared> prepared,
@@ -33,7 +33,7 @@ record ParticipantState(
           0, TreePMap.empty(), 0, TreePMap.empty(), TreePMap.empty(), RecentCommits.NONE);
 
   record Saved(
-      long lives,
+      long incarnations,
       Map<String, byte[]> rows,
       long latest,
       Map<TxId, Prepared> prepared,
@@ -58,14 +58,14 @@ record ParticipantState(
     } else if (event instanceof Forgotten heard) {
       return inDoubt(prepared, heuristics.minus(heard.id()));
     } else if (event instanceof Started) {
-      return new ParticipantState(lives + 1, rows, latest, prepared, heuristics, recent);
+      return new ParticipantState(incarnations + 1, rows, latest, prepared, heuristics, recent);
     }
     throw new IllegalStateException("this journal is a coordinator's: " + event);
   }
 
   private ParticipantState inDoubt(
       TreePMap<TxId, Prepared> votes, TreePMap<TxId, Boolean> guesses) {
-    return new ParticipantState(lives, rows, latest, votes, guesses, recent);
+    return new ParticipantState(incarnations, rows, latest, votes, guesses, recent);
   }
 
   private ParticipantState written(List<Write> writes, long timestamp, RecentCommits commits) {
@@ -74,7 +74,7 @@ record ParticipantState(
       next = with(next, write.key(), write.value());
     }
     return new ParticipantState(
-        lives, next, Math.max(latest, timestamp), prepared, heuristics, commits);
+        incarnations, next, Math.max(latest, timestamp), prepared, heuristics, commits);
   }
 
   static TreePMap<String, byte[]> with(TreePMap<String, byte[]> rows, String key, byte[] value) {
@@ -84,7 +84,7 @@ record ParticipantState(
   @Override
   public Saved snapshot() {
     return new Saved(
-        lives,
+        incarnations,
         new LinkedHashMap<>(rows),
         latest,
         new LinkedHashMap<>(prepared),
@@ -96,7 +96,7 @@ record ParticipantState(
   public ParticipantState restore(Object snapshot) {
     Saved saved = (Saved) snapshot;
     return new ParticipantState(
-        saved.lives(),
+        saved.incarnations(),
         TreePMap.fromSortedMap(new TreeMap<>(saved.rows())),
         saved.latest(),
         TreePMap.from(saved.prepared()),

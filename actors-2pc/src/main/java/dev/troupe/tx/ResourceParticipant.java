@@ -190,7 +190,7 @@ public final class ResourceParticipant {
     };
   }
 
-  // ---- what earlier lives have prepared, and whose it is
+  // ---- what earlier incarnations have prepared, and whose it is
 
   private void scan() {
     if (!scanning) {
@@ -281,7 +281,10 @@ public final class ResourceParticipant {
     Optional.ofNullable(awaiting.remove(next.id)).ifPresent(this::onAwait);
   }
 
-  /** Without the identity, a branch that an earlier life has prepared is not yet among the open. */
+  /**
+   * Without the identity, a branch that an earlier incarnation has prepared is not yet among the
+   * open.
+   */
   private void onAwait(ListUnfinished ask) {
     TxId id = ask.awaited();
     if (astray.has(id)) {

@@ -162,7 +162,7 @@ abstract sealed class ResourceTransaction {
   static final class Prepared extends Open {
     private final long sinceMillis;
 
-    /** For a branch that an earlier life has prepared. */
+    /** For a branch that an earlier incarnation has prepared. */
     Prepared(ResourceParticipant me, TxId id, BranchXid found) {
       super(me, id, found);
       this.sinceMillis = id.bornMillis();

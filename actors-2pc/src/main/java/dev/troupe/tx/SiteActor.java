@@ -24,14 +24,14 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class SiteActor<S extends SiteState<S>> {
 
   /**
-   * One life of a site: all that a crash makes it forget.
+   * One incarnation of a site: all that a crash makes it forget.
    *
    * @param isIdle whether no transaction is open, whose write could take the lazy events along
    */
   record Role(
       Consumer<TxMessage> onMessage, BooleanSupplier isIdle, Runnable onTick, Runnable onStop) {}
 
-  /** Makes the role of one life, which may send messages to itself from any thread. */
+  /** Makes the role of one incarnation, which may send messages to itself from any thread. */
   interface Roles<S extends SiteState<S>> {
     Role apply(SiteLog<S> log, Consumer<TxMessage> self);
   }
@@ -45,7 +45,7 @@ final class SiteActor<S extends SiteState<S>> {
   private record Recovered(Object state) implements SiteCommand {}
 
   /** Keeps a write below what journals take at once. */
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private final ActorRef<SiteCommand> self;
   private final TimerScheduler<SiteCommand> timers;
@@ -82,11 +82,11 @@ final class SiteActor<S extends SiteState<S>> {
     context.watch(journal);
   }
 
-  /** Each life is a child of its own, so that no answer of the journal reaches the next. */
+  /** Each incarnation is a child of its own, so that no answer of the journal reaches the next. */
   static <S extends SiteState<S>> Behavior<SiteCommand> create(
       TxSetup setup, Site site, S empty, Roles<S> roles) {
     String name = Site.actor(site.name());
-    Behavior<SiteCommand> life =
+    Behavior<SiteCommand> incarnation =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
@@ -95,7 +95,7 @@ final class SiteActor<S extends SiteState<S>> {
     Behavior<SiteCommand> parent =
         Behaviors.setup(
             context -> {
-              context.watch(context.spawnAnonymous(life));
+              context.watch(context.spawnAnonymous(incarnation));
               return Behaviors.receiveMessage(any -> Behaviors.unhandled());
             });
     Duration pause = setup.settings().resendInterval();
@@ -130,7 +130,7 @@ final class SiteActor<S extends SiteState<S>> {
       log.hurry(); // or a restart just after the last transaction would find it unfinished
     }
     bytes += Sizes.ofWritesIn(message);
-    if (bytes + log.annexBytes() >= MOST_BYTES) {
+    if (bytes + log.annexBytes() >= MAX_BYTES) {
       bytes = 0;
       log.hurry();
       if (log.mustWrite()) {

@@ -19,7 +19,7 @@ final class SiteLog<S extends SiteState<S>> {
   private static final int TICKET_BITS = 40;
 
   /** While the journal is stuck, further messages are lost. */
-  private static final int MOST_LETTERS = 100_000;
+  private static final int MAX_LETTERS = 100_000;
 
   /**
    * @param events may be none
@@ -44,7 +44,7 @@ final class SiteLog<S extends SiteState<S>> {
   private long annexBytes;
   private boolean mustWrite;
 
-  /** Until its start is durable, the next life would give out the same tickets. */
+  /** Until its start is durable, the next incarnation would give out the same tickets. */
   private boolean started;
 
   private S state;
@@ -66,8 +66,9 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   /**
-   * For the end of a transaction, which the next life would reach again from the coordinator's
-   * decision. It goes with the next write, and only an {@link #acknowledge} waits for it.
+   * For the end of a transaction, which the next incarnation would reach again from the
+   * coordinator's decision. It goes with the next write, and only an {@link #acknowledge} waits for
+   * it.
    */
   void recordLazily(TxEvent event) {
     state = state.after(event, setup.settings());
@@ -100,7 +101,7 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   Ticket nextTicket() {
-    return new Ticket((state.lives() << TICKET_BITS) + ++tickets, state.recent().count());
+    return new Ticket((state.incarnations() << TICKET_BITS) + ++tickets, state.recent().count());
   }
 
   void send(Site to, TxMessage message) {
@@ -121,8 +122,8 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   /**
-   * For an answer with a ticket of a transaction. Only this life takes the ticket back, and its
-   * vote or decision then waits as usual.
+   * For an answer with a ticket of a transaction. Only this incarnation takes the ticket back, and
+   * its vote or decision then waits as usual.
    */
   void replyAtOnce(Caller to, Answer withTicket) {
     atOnce(letter(to, withTicket));
@@ -145,7 +146,7 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   private static void hold(List<Runnable> waiting, Runnable letter) {
-    if (waiting.size() < MOST_LETTERS) {
+    if (waiting.size() < MAX_LETTERS) {
       waiting.add(letter);
     }
   }

@@ -9,13 +9,13 @@ import java.util.random.RandomGenerator;
 interface SiteState<S extends SiteState<S>> {
   S after(TxEvent event, TxSettings settings);
 
-  /** The first event of the next life. */
+  /** The first event of the next incarnation. */
   default TxEvent.Started start(RandomGenerator random) {
     return new TxEvent.Started(null);
   }
 
   /** How often the site has started. */
-  long lives();
+  long incarnations();
 
   RecentCommits recent();
 

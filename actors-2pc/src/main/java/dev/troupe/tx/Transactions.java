@@ -42,7 +42,7 @@ public final class Transactions {
   private final TxSetup setup;
   private final SiteCalls calls;
   private final BodyThreads threads;
-  private final Semaphore room;
+  private final Semaphore space;
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
   private final Indexes indexes;
 
@@ -64,7 +64,7 @@ public final class Transactions {
             setup,
             system.systemActorOf(TxClient.create(setup, name), Site.actor(name), Props.empty()),
             system.executionContext());
-    this.room = new Semaphore(setup.settings().maxTransactions());
+    this.space = new Semaphore(setup.settings().maxTransactions());
   }
 
   /** One serves a whole process, for as long as its ActorSystem lives. */
@@ -317,7 +317,7 @@ public final class Transactions {
       return CompletableFuture.failedFuture(
           new TxException(Reason.UNAVAILABLE, "this node is stopping"));
     }
-    if (!room.tryAcquire()) {
+    if (!space.tryAcquire()) {
       return CompletableFuture.failedFuture(
           new TxException(Reason.BUSY, "this client is at the limit troupe.tx.max-transactions"));
     }
@@ -351,7 +351,7 @@ public final class Transactions {
                 return;
               }
               open.keySet().remove(id.random());
-              room.release();
+              space.release();
               if (cause == null) {
                 outcome.complete(result);
               } else {
@@ -361,10 +361,10 @@ public final class Transactions {
   }
 
   private Duration backoff(TxId id) {
-    long most =
+    long max =
         Math.min(
             FIRST_BACKOFF_NANOS << Math.min(id.attempt(), 20),
             setup.settings().maxBackoff().toNanos());
-    return Duration.ofNanos(setup.random().nextLong(most) + 1);
+    return Duration.ofNanos(setup.random().nextLong(max) + 1);
   }
 }

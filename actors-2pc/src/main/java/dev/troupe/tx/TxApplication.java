@@ -84,13 +84,13 @@ public final class TxApplication {
     String named = AT_THE_NETWORK + self.name();
     DataLane lane = open(system, new LaneSettings(named, self.listen(), self.tls()));
     SecureRandom random = new SecureRandom();
-    String life = Long.toHexString(random.nextLong());
+    String incarnation = Long.toHexString(random.nextLong());
     DataLane claims =
-        open(system, new LaneSettings(named + "/" + life, Optional.empty(), self.tls()));
+        open(system, new LaneSettings(named + "/" + incarnation, Optional.empty(), self.tls()));
     NameLease lease =
         new NameLease(
             new TxSetup(settings, claims, NodeClock.system(), random, coordinator), self.name());
-    system.systemActorOf(lease.behavior(), "tx.lease." + life, Props.empty());
+    system.systemActorOf(lease.behavior(), "tx.lease." + incarnation, Props.empty());
     return new TxApplication(system, self.name(), lane.address(""), lease.guarding(lane));
   }
 

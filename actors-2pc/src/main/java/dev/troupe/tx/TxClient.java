@@ -56,7 +56,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   private record Open(Ask ask, int sent, long since, long due) {}
 
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
-  private static final int MOST_INTERVALS = 5;
+  private static final int MAX_INTERVALS = 5;
 
   /** Further ones are only in the log. */
   private static final int MAX_REPORTS = 1024;
@@ -91,7 +91,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
 
   /** By so much a request may outlast its deadline. */
   static Duration longestPause(TxSetup setup) {
-    return setup.settings().resendInterval().multipliedBy(MOST_INTERVALS);
+    return setup.settings().resendInterval().multipliedBy(MAX_INTERVALS);
   }
 
   @Override
@@ -135,7 +135,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
       ask.answer().complete(silence(ask.site(), request));
     } else {
       ask.site().send(setup.network(), request);
-      long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MOST_INTERVALS);
+      long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MAX_INTERVALS);
       Open waiting =
           new Open(
               ask, sent + 1, since, setup.now() + Math.max(pause, roundTrip.timeout().toNanos()));

@@ -14,8 +14,8 @@ import java.util.Map;
 sealed interface TxEvent extends KryoMessage {
 
   /**
-   * The first of each life. It shuts out what an earlier life may still have under way. Only a
-   * coordinator's has an identity.
+   * The first of each incarnation. It shuts out what an earlier incarnation may still have under
+   * way. Only a coordinator's has an identity.
    */
   @Growing
   record Started(Identity identity) implements TxEvent {}

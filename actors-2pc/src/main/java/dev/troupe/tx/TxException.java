@@ -11,8 +11,8 @@ import javax.transaction.xa.XAException;
 public final class TxException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  private static final int MOST_CAUSES = 8;
-  private static final int MOST_CHARACTERS = 500;
+  private static final int MAX_CAUSES = 8;
+  private static final int MAX_CHARACTERS = 500;
 
   /** The first three are tried again, as long as there is time. */
   public enum Reason {
@@ -99,7 +99,7 @@ public final class TxException extends RuntimeException {
   private static String line(Throwable failure) {
     String text = failure instanceof TxException ? failure.getMessage() : failure.toString();
     String code = failure instanceof XAException xa ? " (XA error " + xa.errorCode + ")" : "";
-    return text.substring(0, Math.min(text.length(), MOST_CHARACTERS)) + code;
+    return text.substring(0, Math.min(text.length(), MAX_CHARACTERS)) + code;
   }
 
   static Stream<String> sqlStates(Throwable failure) {
@@ -109,6 +109,6 @@ public final class TxException extends RuntimeException {
   }
 
   private static Stream<Throwable> causes(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES);
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 }

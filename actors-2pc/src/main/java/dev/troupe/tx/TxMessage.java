@@ -128,11 +128,12 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   /**
    * Asks for the lease on an application's name.
    *
-   * @param life tells the process from others of that name
+   * @param incarnation tells the process from others of that name
    * @param renews whether its last answer was a grant
    * @param ends gives the lease back
    */
-  record Claim(String name, long life, boolean renews, boolean ends) implements KryoMessage {}
+  record Claim(String name, long incarnation, boolean renews, boolean ends)
+      implements KryoMessage {}
 
   /** Another process has the lease, and has renewed it so long ago. */
   record NameHeld(long silentNanos) implements Answer {}

@@ -102,9 +102,9 @@ public record TxSettings(
     return time;
   }
 
-  private static int number(String key, ToLongFunction<String> read, long most) {
+  private static int number(String key, ToLongFunction<String> read, long max) {
     long number = read.applyAsLong(SECTION + key);
-    require(number >= 1 && number <= most, key, "1 to " + most);
+    require(number >= 1 && number <= max, key, "1 to " + max);
     return (int) number;
   }
 

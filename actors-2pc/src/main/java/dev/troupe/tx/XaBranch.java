@@ -17,7 +17,7 @@ final class XaBranch {
     READ_ONLY,
     /** The database has listed it as prepared. */
     PREPARED,
-    /** Perhaps prepared, perhaps ended by an earlier life. */
+    /** Perhaps prepared, perhaps ended by an earlier incarnation. */
     UNKNOWN
   }
 

@@ -58,10 +58,10 @@ final class XaPool {
   synchronized void start(Settings settings) {
     keeping = settings.reuse();
     if (limits == null) {
-      int most = settings.maxConnections();
+      int max = settings.maxConnections();
       limits =
           new Limits(
-              new Semaphore(most, true), new Semaphore(most - most / 4, true), settings.maxWait());
+              new Semaphore(max, true), new Semaphore(max - max / 4, true), settings.maxWait());
     }
   }
 
@@ -99,9 +99,9 @@ final class XaPool {
     };
   }
 
-  private void acquire(Semaphore room, Duration wait) {
+  private void acquire(Semaphore space, Duration wait) {
     try {
-      if (room.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+      if (space.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS)) {
         return;
       }
     } catch (InterruptedException e) {

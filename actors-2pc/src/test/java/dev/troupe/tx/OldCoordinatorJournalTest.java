@@ -37,7 +37,7 @@ class OldCoordinatorJournalTest {
       state = state.after((TxEvent) read(event), settings);
     }
 
-    assertThat(state.lives()).isEqualTo(2);
+    assertThat(state.incarnations()).isEqualTo(2);
     assertThat(state.committed()).containsOnlyKeys(SECOND);
     assertThat(state.committed().get(SECOND).receipts()).isEmpty();
     assertThat(state.hasCommitted(FIRST)).isTrue();

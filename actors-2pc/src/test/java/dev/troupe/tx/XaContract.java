@@ -239,7 +239,7 @@ abstract class XaContract {
     crash(first);
 
     Shop other = startImpatient("other");
-    awaitPatienceOver(other);
+    awaitTimeoutOver(other);
     assertThat(inDoubtAtLedger(other)).containsExactly(first.prepared.join());
 
     assertQuietWithSales(start(source()), 1);
@@ -278,7 +278,7 @@ abstract class XaContract {
     crash(old);
 
     Shop fresh = startImpatient("other");
-    awaitPatienceOver(fresh);
+    awaitTimeoutOver(fresh);
     assertThat(inDoubtAtLedger(fresh)).containsExactly(decided, undecided);
     fresh.stop();
 
@@ -457,7 +457,7 @@ abstract class XaContract {
     return shop.startLedger("troupe.tx { time-limit = 50ms, vote-timeout = 50ms }");
   }
 
-  private static void awaitPatienceOver(Shop shop) {
+  private static void awaitTimeoutOver(Shop shop) {
     Await.until(() -> shop.scans.get() > 6);
   }
 

@@ -24,14 +24,14 @@ import org.postgresql.xa.PGXADataSource;
 @Tag("client")
 @Tag("processes")
 class XaPostgresTest extends XaContract {
-  private static final int MOST_PREPARED = 200;
+  private static final int MAX_PREPARED = 200;
 
   private static Postgres postgres;
 
   @BeforeAll
   static void startServer() throws Exception {
     postgres = new Postgres();
-    postgres.start(MOST_PREPARED);
+    postgres.start(MAX_PREPARED);
   }
 
   @AfterAll
@@ -70,7 +70,7 @@ class XaPostgresTest extends XaContract {
       assertQuietWithSales(shop, 0);
       shop.stop();
     } finally {
-      postgres.start(MOST_PREPARED);
+      postgres.start(MAX_PREPARED);
     }
   }
 

@@ -19,7 +19,7 @@ final class ClusterKryo implements KryoModule {
   @Override
   public void register(KryoTable table) {
     table.add(980, MastersAt.class);
-    table.add(984, QuorumRoom.Shortage.class);
+    table.add(984, QuorumSpace.Shortage.class);
     table.add(985, Envelope.class);
     table.add(986, Envelope.Piece.class);
     table.add(987, Envelope.Ask.class);

@@ -260,7 +260,7 @@ public final class ClusterNode implements Extension {
           Map<String, String> now = new TreeMap<>();
           nodes.forEach((name, node) -> now.put(name, node.system().toString()));
           listed = now;
-          version.lookAgain();
+          version.checkAgain();
         });
     return started;
   }

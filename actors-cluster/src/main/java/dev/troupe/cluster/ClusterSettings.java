@@ -42,7 +42,7 @@ public record ClusterSettings(
   private static final String SEEDS = "pekko.cluster.seed-nodes";
   private static final String JOINS = "troupe.replicated.joins";
   private static final String FOLDER = "node";
-  private static final int MOST_SEEDS = 5;
+  private static final int MAX_SEEDS = 5;
 
   /** Keeps the voters as they are now. */
   public ClusterSettings {
@@ -171,7 +171,7 @@ public record ClusterSettings(
   private ClusterSettings withLateMember(ActorSystem<?> system) {
     String self = system.address().toString();
     List<String> seeds = system.settings().config().getStringList(SEEDS);
-    boolean isSeed = named(system).isEmpty() && seeds.size() <= MOST_SEEDS && seeds.contains(self);
+    boolean isSeed = named(system).isEmpty() && seeds.size() <= MAX_SEEDS && seeds.contains(self);
     if (isVoter() || !(joins || isSeed || known.voters().containsKey(name))) {
       return this;
     }
@@ -217,11 +217,11 @@ public record ClusterSettings(
 
   private static SortedMap<String, String> seeds(ActorSystem<?> system) {
     List<String> seeds = system.settings().config().getStringList(SEEDS);
-    if (seeds.isEmpty() || seeds.size() > MOST_SEEDS) {
+    if (seeds.isEmpty() || seeds.size() > MAX_SEEDS) {
       throw new ConfigException.BadValue(
           VOTERS,
           "must name the voters, such as { n1 = \"10.0.0.1:7355\" }, unless %s names 1 to %s nodes"
-              .formatted(SEEDS, MOST_SEEDS));
+              .formatted(SEEDS, MAX_SEEDS));
     }
     SortedMap<String, String> voters = new TreeMap<>();
     for (String seed : seeds) {

@@ -24,7 +24,7 @@ public interface Directory {
    * @param roles the systems that it runs
    * @param host of its data lane
    * @param port of its data lane
-   * @param reachable false while the failure detector has no sign of life of it
+   * @param reachable false while the failure detector has no heartbeat of it
    * @param system the address of its ActorSystem
    */
   record Node(

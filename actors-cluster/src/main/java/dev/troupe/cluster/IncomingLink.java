@@ -36,14 +36,14 @@ final class IncomingLink {
     if (piece.offset() == 0) {
       begin(piece);
     }
-    if (joined == null || piece.offset() != filled || piece.bytes().length > room()) {
+    if (joined == null || piece.offset() != filled || piece.bytes().length > space()) {
       return;
     }
     if (joined != piece.bytes()) {
       System.arraycopy(piece.bytes(), 0, joined, filled, piece.bytes().length);
     }
     filled += piece.bytes().length;
-    if (room() == 0) {
+    if (space() == 0) {
       byte[] whole = joined;
       joined = null;
       messages.accept(piece.actor(), whole);
@@ -60,7 +60,7 @@ final class IncomingLink {
     }
   }
 
-  private int room() {
+  private int space() {
     return joined.length - filled;
   }
 }

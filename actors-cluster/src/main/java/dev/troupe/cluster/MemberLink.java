@@ -22,7 +22,7 @@ final class MemberLink {
   static final int WINDOW = 1 << 20;
 
   /** An envelope counts as no less, so the window holds 256: a twelfth of Artery's queue. */
-  static final int LEAST_WEIGHT = 4 << 10;
+  static final int MIN_WEIGHT = 4 << 10;
 
   /** While the window is full: an ask or its receipt may have been lost. */
   static final Duration PROBE_EVERY = Duration.ofMillis(250);
@@ -197,24 +197,24 @@ final class MemberLink {
 
   private Envelope pack() {
     List<Piece> pieces = new ArrayList<>();
-    int most = world.limits().envelopeBytes();
+    int max = world.limits().envelopeBytes();
     int weight = 0;
-    while (!waiting.isEmpty() && (pieces.isEmpty() || weight + waiting.peek().weight() <= most)) {
+    while (!waiting.isEmpty() && (pieces.isEmpty() || weight + waiting.peek().weight() <= max)) {
       Waiting first = waiting.element();
-      Piece piece = cut(first, most - first.overhead());
+      Piece piece = cut(first, max - first.overhead());
       pieces.add(piece);
       weight += first.overhead() + piece.bytes().length;
     }
-    sent += Math.max(weight, LEAST_WEIGHT);
+    sent += Math.max(weight, MIN_WEIGHT);
     String offer = beatsAt;
     beatsAt = null;
     return new Envelope(id, ++envelopes, pieces, sent - asked >= ASK_AFTER ? ask() : null, offer);
   }
 
-  private Piece cut(Waiting first, int most) {
+  private Piece cut(Waiting first, int max) {
     byte[] all = first.bytes();
     int from = offset;
-    offset = Math.min(all.length, from + most);
+    offset = Math.min(all.length, from + max);
     byte[] some = offset - from == all.length ? all : Arrays.copyOfRange(all, from, offset);
     if (offset == all.length) {
       offset = 0;

@@ -101,7 +101,7 @@ class HeldHeartbeatsTest implements NodeBeat, NodeClock {
   @Test
   void raftDoesNotWaitBehindAFullWindow() {
     held.onOffer(PEER);
-    for (int i = 0; i < MemberLink.WINDOW / MemberLink.LEAST_WEIGHT; i++) {
+    for (int i = 0; i < MemberLink.WINDOW / MemberLink.MIN_WEIGHT; i++) {
       link.send("lock", new byte[1]);
     }
     heartbeat("petal");

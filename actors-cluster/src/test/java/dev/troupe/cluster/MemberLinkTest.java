@@ -78,13 +78,13 @@ class MemberLinkTest {
   @Test
   void aSilentMemberGetsOneWindowAndThenOnlyProbes() {
     sendOneByOne(10_000);
-    assertThat(underWay).hasSize(MemberLink.WINDOW / MemberLink.LEAST_WEIGHT + 1);
+    assertThat(underWay).hasSize(MemberLink.WINDOW / MemberLink.MIN_WEIGHT + 1);
     underWay.clear();
     tick();
     assertThat(underWay).singleElement().satisfies(probe -> assertThat(probe.pieces()).isEmpty());
 
     deliverAll();
-    assertThat(got).hasSize(10_000 - MemberLink.WINDOW / MemberLink.LEAST_WEIGHT);
+    assertThat(got).hasSize(10_000 - MemberLink.WINDOW / MemberLink.MIN_WEIGHT);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.List;
 /** The committed writes that a tail keeps until its joiner has fetched them. */
 final class Backlog {
   /** A joiner that is further behind begins again. */
-  private static final long MOST_BYTES = 8 << 20;
+  private static final long MAX_BYTES = 8 << 20;
 
   private final ArrayDeque<Write> writes = new ArrayDeque<>();
   private long bytes;
@@ -14,7 +14,7 @@ final class Backlog {
   void add(Write write) {
     writes.add(write);
     bytes += write.size();
-    while (bytes > MOST_BYTES) {
+    while (bytes > MAX_BYTES) {
       bytes -= writes.remove().size();
     }
   }

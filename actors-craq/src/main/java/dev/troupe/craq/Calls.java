@@ -44,9 +44,9 @@ final class Calls {
   }
 
   /** Takes at most so many, so that a stream of calls keeps no answer waiting. */
-  void take(int most, Consumer<Call> route, ActorRef<Router.Input> router) {
+  void take(int max, Consumer<Call> route, ActorRef<Router.Input> router) {
     told.set(false);
-    for (int taken = 0; taken < most; taken++) {
+    for (int taken = 0; taken < max; taken++) {
       Call call = submitted.poll();
       if (call == null) {
         return;

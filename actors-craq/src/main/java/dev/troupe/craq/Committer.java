@@ -73,7 +73,7 @@ final class Committer {
     }
   }
 
-  /** It is held only right after an answer; a repeat is answered, as a sign of life. */
+  /** It is held only right after an answer; a repeat is answered, as a heartbeat. */
   private void onFetch(Fetch fetch) {
     boolean idle = fetch.known().isEmpty() && fetch.committed() == log.committed();
     if (idle && held == null && fetch.id() == answeredId + 1) {
@@ -90,13 +90,13 @@ final class Committer {
     boolean first = fetch.committed() < 0;
     List<Write> writes =
         first ? List.of() : member.replica.backlog.after(fetch.committed(), log.committed(), batch);
-    long room = writes == null ? 0 : batch - Write.size(writes);
-    // With room left the writes reach the last commit, which is the state that a page shows.
+    long space = writes == null ? 0 : batch - Write.size(writes);
+    // With space left the writes reach the last commit, which is the state that a page shows.
     Optional<Page> page =
         fetch
             .known()
-            .filter(known -> room > 0)
-            .map(known -> CopyRules.differences(log.page(fetch.after(), room), known));
+            .filter(known -> space > 0)
+            .map(known -> CopyRules.differences(log.page(fetch.after(), space), known));
     Optional<ChainLog.Saved> start = first ? Optional.of(log.start()) : Optional.empty();
     member.send(
         member.chain.joiner().orElseThrow().node(),

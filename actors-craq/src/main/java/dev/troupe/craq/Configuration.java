@@ -28,7 +28,7 @@ record Configuration(
     implements KryoMessage {
 
   static final Configuration NONE = new Configuration(0, 0, 0, List.of(), Set.of(), List.of());
-  private static final int MOST_ANCESTORS = 1024;
+  private static final int MAX_ANCESTORS = 1024;
 
   /** What the manager journals. */
   sealed interface Event extends KryoMessage {}
@@ -50,7 +50,7 @@ record Configuration(
     }
     List<Integer> past =
         Stream.concat(ancestors.stream(), Stream.of(fingerprint()))
-            .skip(ancestors.size() < MOST_ANCESTORS ? 0 : 1)
+            .skip(ancestors.size() < MAX_ANCESTORS ? 0 : 1)
             .toList();
     long next = version + 1;
     if (event instanceof Founded founded) {

@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of messages, events and stored records, each for life. */
+/** The numbers of messages, events and stored records, which never change. */
 @InternalApi
 public final class CraqKryo implements KryoModule {
   @Override

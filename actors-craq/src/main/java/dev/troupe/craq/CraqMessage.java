@@ -196,7 +196,7 @@ interface CraqMessage extends KryoMessage {
    * Asks for a lease.
    *
    * @param cluster the one to which the node's store belongs, or 0
-   * @param life drawn at the server's start
+   * @param incarnation drawn at the server's start
    * @param sentAt by the sender's monotonic clock
    * @param version of the configuration that it has
    * @param leased whether it has a lease, which shows that it hears the manager
@@ -210,7 +210,7 @@ interface CraqMessage extends KryoMessage {
       String node,
       long storage,
       long cluster,
-      long life,
+      long incarnation,
       long sentAt,
       long version,
       boolean leased,
@@ -226,10 +226,14 @@ interface CraqMessage extends KryoMessage {
    * A lease, which counts from the heartbeat's start.
    *
    * @param configuration unless the node has it
-   * @param full the nodes without room
+   * @param full the nodes without space
    */
   record Grant(
-      long life, long sentAt, long nanos, Optional<Configuration> configuration, List<String> full)
+      long incarnation,
+      long sentAt,
+      long nanos,
+      Optional<Configuration> configuration,
+      List<String> full)
       implements ToServer {}
 
   /**

@@ -53,7 +53,7 @@ public record CraqSettings(
       throw config.bad("max-stall", "must be at least 300 ms");
     }
     return new CraqSettings(
-        config.count("chains", 1, Rows.MOST_CHAINS),
+        config.count("chains", 1, Rows.MAX_CHAINS),
         config.count("copies", 1, 9),
         whole.getBoolean("troupe.craq.hold-chains"),
         reads.equals("tail"),

@@ -49,7 +49,7 @@ public record CraqStatus(List<ChainStatus> chains, List<NodeStatus> nodes, boole
    * A node that may hold chains.
    *
    * @param alive whether it has a lease
-   * @param full whether its disk has too little room
+   * @param full whether its disk has too little space
    */
   public record NodeStatus(String name, boolean alive, boolean drained, boolean full) {}
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * query is under way share the next one.
  */
 final class DirtyReads {
-  private static final int MOST_WAITING = 4096;
+  private static final int MAX_WAITING = 4096;
 
   /** The query is the first that leaves after the read has come; an earlier one may be stale. */
   private record Waiting(Read read, long last, long query) {}
@@ -22,7 +22,9 @@ final class DirtyReads {
   private final Member member;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** The last query. Its start is drawn, so that an answer to an earlier life meets no read. */
+  /**
+   * The last query. Its start is drawn, so that an answer to an earlier incarnation meets no read.
+   */
   private long asked;
 
   private boolean underWay;
@@ -36,7 +38,7 @@ final class DirtyReads {
     if (!member.log.isDirty(read.key())) {
       member.host.meters().cleanReads.increment();
       member.answer(read);
-    } else if (waiting.size() < MOST_WAITING) {
+    } else if (waiting.size() < MAX_WAITING) {
       member.host.meters().dirtyReads.increment();
       waiting.add(new Waiting(read, member.log.last(), asked + 1));
       if (!underWay) {

@@ -40,9 +40,9 @@ final class Evictor {
   }
 
   /** Has up to so many keys deleted, while the chain is too large. */
-  void evict(long most, Consumer<Key> delete) {
+  void evict(long max, Consumer<Key> delete) {
     int pages = 0;
-    for (long tried = 0; tried < most && isTooLarge(); tried++) {
+    for (long tried = 0; tried < max && isTooLarge(); tried++) {
       Candidate next = candidates.poll();
       if (next != null) {
         Item newest = log.newest(next.key());
@@ -70,13 +70,13 @@ final class Evictor {
     }
     if (sharedInVersion != lease.configuration().version()) {
       sharedInVersion = lease.configuration().version();
-      share = (long) (member.host.settings().evictAtBytes() * LIVE_SHARE / mostChains(lease));
+      share = (long) (member.host.settings().evictAtBytes() * LIVE_SHARE / maxChains(lease));
     }
     return log.newestTotals().footprint() > share;
   }
 
   /** Of the member that is in most chains, and so reaches the cap first. */
-  private long mostChains(Lease lease) {
+  private long maxChains(Lease lease) {
     List<Chain> all = lease.configuration().chains();
     return member.chain.membersAndJoiner().stream()
         .mapToLong(copy -> all.stream().filter(chain -> chain.has(copy.node())).count())

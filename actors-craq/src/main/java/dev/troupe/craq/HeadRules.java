@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  * @param number of the write, which is also the token of a new value
  * @param totals of the chain before it
  * @param now by the head's clock, which alone decides on expiry
- * @param full whether a member has no room
+ * @param full whether a member has no space
  */
 record HeadRules(long number, Caller caller, Totals totals, long now, boolean full) {
   /** The item that the key is to have, or null. */

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * @param outbox lies below the network of all but the manager
  * @param isKnown whether the network can find a node by its name
  * @param manager the node that has the manager, where known
- * @param lease the server's; null while it has none of this life
+ * @param lease the server's; null while it has none of this incarnation
  * @param denial why the manager grants none, if it has said so
  */
 record Host(

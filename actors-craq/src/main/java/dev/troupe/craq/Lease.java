@@ -10,7 +10,7 @@ import java.util.Set;
  * member that has not yet seen a change cannot read under the lease that came with the change.
  *
  * @param until by the node's monotonic clock
- * @param full the nodes without room
+ * @param full the nodes without space
  * @param replicas by chain
  */
 record Lease(Configuration configuration, long until, List<String> full, List<Replica> replicas) {

@@ -245,7 +245,9 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
     Optional<Configuration> news =
         Optional.of(configuration).filter(own -> own.version() != beat.version());
     host.send(
-        beat.node(), Server.NAME, new Grant(beat.life(), beat.sentAt(), lease, news, nodes.full()));
+        beat.node(),
+        Server.NAME,
+        new Grant(beat.incarnation(), beat.sentAt(), lease, news, nodes.full()));
     return persist(beat.urgent() ? phase.decide(configuration) : List.of(), now -> {});
   }
 

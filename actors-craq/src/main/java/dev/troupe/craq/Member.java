@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 abstract sealed class Member extends AbstractBehavior<Member.Input>
     permits Joining, Forwarding, Tail, Alone, WithoutLease, Removed {
 
-  private static final int MOST_EARLY_BYTES = 1 << 20;
+  private static final int MAX_EARLY_BYTES = 1 << 20;
 
   interface Input {}
 
@@ -187,7 +187,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   private Behavior<Input> otherEpoch(ToMember message) {
-    if (message.epoch() > chain.epoch() && replica.earlyBytes < MOST_EARLY_BYTES) {
+    if (message.epoch() > chain.epoch() && replica.earlyBytes < MAX_EARLY_BYTES) {
       replica.early.add(message);
       replica.earlyBytes += message.size();
     }

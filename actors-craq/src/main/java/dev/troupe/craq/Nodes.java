@@ -23,7 +23,7 @@ final class Nodes {
   private static final int FOUNDING_LEASES = 5;
 
   /** Leases for which new chains wait for most nodes. */
-  private static final int MOST_FOUNDING_LEASES = 25;
+  private static final int MAX_FOUNDING_LEASES = 25;
 
   /** One storage on one node. */
   static final class Node {
@@ -116,7 +116,7 @@ final class Nodes {
   /** Whether chains that would lack members should not be founded yet. */
   boolean expectsFounders(int expected, long startedAt) {
     long alive = nodes.values().stream().filter(this::isAlive).count();
-    int leases = 2 * alive > expected ? FOUNDING_LEASES : MOST_FOUNDING_LEASES;
+    int leases = 2 * alive > expected ? FOUNDING_LEASES : MAX_FOUNDING_LEASES;
     return alive < expected && now - startedAt < leases * lease;
   }
 
@@ -131,7 +131,7 @@ final class Nodes {
   boolean isNews(Heartbeat beat) {
     Heartbeat last = node(beat.node(), beat.storage()).last;
     if (last == null
-        || last.life() != beat.life()
+        || last.incarnation() != beat.incarnation()
         || last.reports().size() != beat.reports().size()) {
       return true;
     }

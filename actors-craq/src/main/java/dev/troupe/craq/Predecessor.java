@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** A member's way to the one before: it takes writes in their order, and acknowledges them. */
 final class Predecessor {
-  private static final int MOST_AHEAD = 64;
+  private static final int MAX_AHEAD = 64;
 
   private final Member member;
   private final ChainLog log;
@@ -36,7 +36,7 @@ final class Predecessor {
   void onForward(Forward forward) {
     ahead.put(forward.writes().get(0).number(), forward.writes());
     takeAhead();
-    if (ahead.size() > MOST_AHEAD) {
+    if (ahead.size() > MAX_AHEAD) {
       ahead.pollLastEntry();
     }
   }

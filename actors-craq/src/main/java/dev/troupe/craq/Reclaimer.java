@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the store after a flush of all keys, and a full one at once and again after deletes.
- * RocksDB by itself frees the room of deleted items only in the course of further writes.
+ * RocksDB by itself frees the space of deleted items only in the course of further writes.
  */
 final class Reclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
@@ -51,7 +51,7 @@ final class Reclaimer {
     bytesAtCompaction = host.meters().read(host.lease().get()).bytes();
     return bytesAtCompaction < before
         || (host.settings().evicts()
-            && store.hasRoomOnDisk()
+            && store.hasSpaceOnDisk()
             && sum(ChainLog::committed) != writesAtCompaction);
   }
 

@@ -30,7 +30,7 @@ final class Removed extends Member {
     return dropped ? Alarm.NEVER : 0;
   }
 
-  /** A full node cannot join, so it needs the room more than the items. */
+  /** A full node cannot join, so it needs the space more than the items. */
   private boolean mayReturn() {
     Lease lease = host.lease().get();
     return lease == null

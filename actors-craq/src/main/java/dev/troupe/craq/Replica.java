@@ -32,7 +32,7 @@ final class Replica {
 
   long earlyBytes;
 
-  /** The last one that it has drawn as a head in this life, or -1. */
+  /** The last one that it has drawn as a head in this incarnation, or -1. */
   long term = -1;
 
   /** Those that are under way for the items of a former copy. */

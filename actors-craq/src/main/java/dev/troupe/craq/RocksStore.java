@@ -92,10 +92,10 @@ final class RocksStore extends RocksRows implements Store {
     recordSync();
   }
 
-  /** A compaction that ran out of room would stop the store, and with it the reads. */
+  /** A compaction that ran out of space would stop the store, and with it the reads. */
   @Override
   public void compact() {
-    if (!hasRoomToCompact()) {
+    if (!hasSpaceToCompact()) {
       return;
     }
     try (CompactRangeOptions all = new CompactRangeOptions()) {
@@ -109,7 +109,7 @@ final class RocksStore extends RocksRows implements Store {
   }
 
   @Override
-  public boolean hasRoomOnDisk() {
+  public boolean hasSpaceOnDisk() {
     return budget == null || budget.aboveFloor() > 0;
   }
 

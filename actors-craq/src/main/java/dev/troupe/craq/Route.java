@@ -24,7 +24,7 @@ final class Route {
   static final String ANSWER_LOST = "the answer was lost, and the item has changed since";
 
   private static final int WINDOW_BYTES = 1 << 20;
-  private static final int MOST_DOUBLINGS = 2;
+  private static final int MAX_DOUBLINGS = 2;
 
   private final Host host;
   private final Calls calls;
@@ -139,7 +139,7 @@ final class Route {
   }
 
   private void send(Call call) {
-    long wait = host.settings().repeatAfter().toNanos() << Math.min(call.attempts, MOST_DOUBLINGS);
+    long wait = host.settings().repeatAfter().toNanos() << Math.min(call.attempts, MAX_DOUBLINGS);
     call.repeatAt = host.now() + wait;
     call.attempts++;
     boolean wantsItem = call.what instanceof Call.Change change && change.command().wantsItem();

@@ -11,10 +11,10 @@ import java.util.Arrays;
  * Kryo's bytes of the node's identity and of each chain's {@link ChainLog.Saved}.
  */
 final class Rows {
-  static final int MOST_CHAINS = 1024;
+  static final int MAX_CHAINS = 1024;
   static final byte[] IDENTITY = prefix(0xFFFE);
   static final byte[] SAVED_FROM = prefix(0xFFFF);
-  static final byte[] SAVED_TO = saved(MOST_CHAINS);
+  static final byte[] SAVED_TO = saved(MAX_CHAINS);
   private static final int HEADER = Integer.BYTES + 2 * Long.BYTES;
 
   private Rows() {}

@@ -101,9 +101,9 @@ final class Sequencer {
     member.advance();
   }
 
-  private void evict(long most, long now) {
+  private void evict(long max, long now) {
     evictor.evict(
-        most,
+        max,
         key -> {
           host.meters().evicted.increment();
           decide(null, Command.of(Op.DELETE, key, null), now);
@@ -141,7 +141,7 @@ final class Sequencer {
     return log.totals().items() == 0 ? Alarm.NEVER : sweepAt - host.now();
   }
 
-  /** Frees the room of expired items that nobody reads, and hurries while it finds many. */
+  /** Frees the space of expired items that nobody reads, and hurries while it finds many. */
   private void sweep(long now) {
     Page page = log.page(swept, host.settings().batchBytes() / 4);
     swept = page.next();

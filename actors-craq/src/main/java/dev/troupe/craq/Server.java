@@ -55,14 +55,14 @@ final class Server extends AbstractBehavior<Server.Input> {
   /** The journal would like to delete its events up to this one. */
   record Checkpoint(long sequenceNr) implements Input {}
 
-  private record Flushed(long life, Throwable failure) implements Input {}
+  private record Flushed(long incarnation, Throwable failure) implements Input {}
 
   private final TimerScheduler<Input> timers;
   private final Host host;
   private final ActorRef<Router.Input> router;
   private final org.apache.pekko.actor.ActorRef journal;
   private final Recovered disk;
-  private final long life;
+  private final long incarnation;
   private final Executor blocking;
   private final Reclaimer reclaimer;
   private final List<ActorRef<Member.Input>> members = new ArrayList<>();
@@ -90,7 +90,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     this.journal = journal;
     this.disk = disk;
     this.identity = disk.identity();
-    this.life = host.random().nextLong();
+    this.incarnation = host.random().nextLong();
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.reclaimer = new Reclaimer(host, disk.store(), blocking);
     host.network().register(NAME, ToServer.class, context.getSelf());
@@ -114,7 +114,7 @@ final class Server extends AbstractBehavior<Server.Input> {
       Supplier<Store> open,
       ActorRef<Router.Input> router) {
     host.meters().pendingBytes.set(0);
-    host.outbox().onSyncEnded(); // that of an earlier life
+    host.outbox().onSyncEnded(); // that of an earlier incarnation
 
     var journal = Adapter.actorOf(context, Journal.props(host, open, context.getSelf()), "journal");
     Adapter.watch(context, journal);
@@ -125,7 +125,7 @@ final class Server extends AbstractBehavior<Server.Input> {
               timers.startSingleTimer(Signal.TICK, host.settings().tick());
               return new Server(context, timers, host, router, journal, disk);
             })
-        .onAnyMessage(ofEarlierLife -> Behaviors.same())
+        .onAnyMessage(ofEarlierIncarnation -> Behaviors.same())
         .build();
   }
 
@@ -140,7 +140,7 @@ final class Server extends AbstractBehavior<Server.Input> {
         .onMessageEquals(Signal.SEND_NEWS, () -> heartbeat(true))
         .onMessage(Checkpoint.class, this::onCheckpoint)
         .onMessageEquals(Signal.SAVED, this::onSaved)
-        .onMessage(Flushed.class, flushed -> flushed.life() == life, this::onFlushed)
+        .onMessage(Flushed.class, flushed -> flushed.incarnation() == incarnation, this::onFlushed)
         .onSignal(PreRestart.class, signal -> end())
         .onSignal(PostStop.class, signal -> end())
         .build();
@@ -193,11 +193,11 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   /** A cache goes on at its cap while a compaction will bring it below. */
-  private boolean evictionMakesRoom() {
+  private boolean evictionMakesSpace() {
     CraqSettings settings = host.settings();
     long live = lease == null ? 0 : lease.footprints().getSum();
     return settings.evicts()
-        && disk.store().hasRoomOnDisk()
+        && disk.store().hasSpaceOnDisk()
         && live - settings.maxPendingBytes() <= settings.evictAtBytes();
   }
 
@@ -206,15 +206,15 @@ final class Server extends AbstractBehavior<Server.Input> {
     if (hasStuckMember()) {
       return this;
     }
-    boolean isShort = !disk.store().hasRoom();
+    boolean isShort = !disk.store().hasSpace();
     reclaimer.onHeartbeat(isShort);
-    boolean full = isShort && !evictionMakesRoom();
+    boolean full = isShort && !evictionMakesSpace();
     host.sendToManager(
         new Heartbeat(
             host.node(),
             identity.storage(),
             identity.cluster(),
-            life,
+            incarnation,
             host.now(),
             lease == null ? -1 : lease.configuration().version(),
             isLeased(),
@@ -229,7 +229,7 @@ final class Server extends AbstractBehavior<Server.Input> {
 
   /** The lease counts from before the manager has heard of it, so it ends here first. */
   private Behavior<Input> onGrant(Grant grant) {
-    if (grant.life() == life) {
+    if (grant.incarnation() == incarnation) {
       host.denial().set(Optional.empty());
       boolean regained = !isLeased();
       long until = grant.sentAt() + grant.nanos();
@@ -254,7 +254,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     return this;
   }
 
-  /** Before a grant to this life it could be older than what the store has seen. */
+  /** Before a grant to this incarnation it could be older than what the store has seen. */
   private Behavior<Input> onReconfigured(Reconfigured told) {
     if (lease != null) {
       hold(Optional.of(told.configuration()), lease.until(), lease.full());
@@ -348,7 +348,7 @@ final class Server extends AbstractBehavior<Server.Input> {
       getContext()
           .pipeToSelf(
               CompletableFuture.runAsync(disk.store()::flush, blocking),
-              (none, failure) -> new Flushed(life, failure));
+              (none, failure) -> new Flushed(incarnation, failure));
     }
     return this;
   }

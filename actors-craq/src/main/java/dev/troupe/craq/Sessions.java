@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** The results of a chain's committed requests that their routers may still repeat. */
 final class Sessions {
   /** The one that has written least recently is forgotten; each start of a node makes a new one. */
-  private static final int MOST = 1024;
+  private static final int MAX = 1024;
 
   record Saved(long session, long floor, Map<Long, Result> results) {}
 
@@ -38,7 +38,7 @@ final class Sessions {
     while (!session.results.isEmpty() && session.results.firstKey() < session.floor) {
       session.results.pollFirstEntry();
     }
-    if (sessions.size() > MOST) {
+    if (sessions.size() > MAX) {
       sessions.remove(sessions.keySet().iterator().next());
     }
   }

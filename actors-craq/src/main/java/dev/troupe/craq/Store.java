@@ -35,14 +35,14 @@ interface Store {
   /** Makes all earlier writes durable, which may take seconds. */
   void flush();
 
-  /** Gives the room of deleted and overwritten rows back, which may take hours. */
+  /** Gives the space of deleted and overwritten rows back, which may take hours. */
   void compact();
 
   /** Whether both its cap and its disk let it grow. */
-  boolean hasRoom();
+  boolean hasSpace();
 
-  /** Whether its disk lets it grow, as {@link #hasRoom} has last measured. */
-  boolean hasRoomOnDisk();
+  /** Whether its disk lets it grow, as {@link #hasSpace} has last measured. */
+  boolean hasSpaceOnDisk();
 
   void close();
 }

@@ -15,7 +15,7 @@ final class Allocator {
 
   private final Clerk clerk;
   private final long firstSegment;
-  private final int mostAhead;
+  private final int maxAhead;
 
   /** As far as this workstation knows, its earlier segments are full. */
   private long segment;
@@ -30,7 +30,7 @@ final class Allocator {
     this.clerk = clerk;
     this.firstSegment = slot * SEGMENTS_PER_SLOT;
     this.segment = firstSegment;
-    this.mostAhead = Math.min(512, maxLocks / 4);
+    this.maxAhead = Math.min(512, maxLocks / 4);
   }
 
   /**
@@ -86,7 +86,7 @@ final class Allocator {
       LongStream.iterate(first, bitmap::covers, inode -> bitmap.nextFree(inode + 1))
           .limit(ahead)
           .forEach(inode -> clerk.prefetch(Layout.inode(inode), Mode.EXCLUSIVE));
-      ahead = Math.min(mostAhead, 2 * ahead);
+      ahead = Math.min(maxAhead, 2 * ahead);
     }
   }
 

@@ -34,7 +34,7 @@ final class Cache {
    * @param ordered the data of the other files
    * @param undo removes those ordered bytes that are beyond the old end of their file, or in its
    *     old holes
-   * @param intents the room after the files that have grown, and in the free inodes
+   * @param intents the space after the files that have grown, and in the free inodes
    */
   record Dirty(
       List<Put> metadata,
@@ -225,31 +225,31 @@ final class Cache {
   }
 
   /** The cached blocks of a clean lock, as many as fit. The inode is the first. */
-  List<Put> blocksOf(long lock, int mostBytes) {
+  List<Put> blocksOf(long lock, int maxBytes) {
     List<Put> blocks = new ArrayList<>();
     Covered covered = byLock.get(lock);
-    if (mostBytes == 0 || covered == null || !covered.slots.containsKey(lock)) {
+    if (maxBytes == 0 || covered == null || !covered.slots.containsKey(lock)) {
       return blocks;
     }
-    int room = mostBytes;
+    int space = maxBytes;
     for (long block : new TreeSet<>(covered.slots.keySet())) {
-      byte[] bytes = bytesOf(covered.slots.get(block), room);
+      byte[] bytes = bytesOf(covered.slots.get(block), space);
       if (bytes == null) {
         break;
       }
       blocks.add(new Put(block, bytes));
-      room -= LogRecord.PUT_BYTES + bytes.length;
+      space -= LogRecord.PUT_BYTES + bytes.length;
     }
     return blocks;
   }
 
   /** Null unless the slot has a sound block that fits. */
-  private static byte[] bytesOf(Slot slot, int room) {
+  private static byte[] bytesOf(Slot slot, int space) {
     if (slot.content instanceof Page page) {
-      return page.length() <= room ? page.share() : null;
+      return page.length() <= space ? page.share() : null;
     }
     byte[] bytes = slot.content instanceof Metadata metadata ? metadata.encode() : null;
-    return bytes != null && bytes.length <= room ? bytes : null;
+    return bytes != null && bytes.length <= space ? bytes : null;
   }
 
   /** Of {@link #blocksOf} at the lock's last holder. */

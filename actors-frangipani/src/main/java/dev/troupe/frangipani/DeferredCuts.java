@@ -11,12 +11,12 @@ import java.util.TreeMap;
  * partition and not one for each deleted file. Each record repeats them until then.
  */
 final class DeferredCuts {
-  private static final int MOST = 128;
+  private static final int MAX = 128;
 
   private final Map<Long, Cut> byLock = new TreeMap<>();
   private int quietTicks;
 
-  /** Returns those that free too much room to wait. */
+  /** Returns those that free too much space to wait. */
   List<Cut> defer(List<Cut> cuts) {
     cuts.stream()
         .filter(DeferredCuts::isSmall)
@@ -42,7 +42,7 @@ final class DeferredCuts {
 
   /** There are many, or a whole tick has brought no further one. */
   boolean areDue() {
-    return byLock.size() >= MOST || (quietTicks == 2 && !byLock.isEmpty());
+    return byLock.size() >= MAX || (quietTicks == 2 && !byLock.isEmpty());
   }
 
   /**

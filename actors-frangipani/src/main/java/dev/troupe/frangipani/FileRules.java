@@ -86,7 +86,7 @@ final class FileRules {
       return end;
     }
     requireFit(open, end);
-    tx.writer().requireRoom(open.path);
+    tx.writer().requireSpace(open.path);
     for (long at = position; at < end; at = nextBlock(at)) {
       long block = Layout.data(open.inode, at);
       int from = (int) (at % Blocks.SIZE);

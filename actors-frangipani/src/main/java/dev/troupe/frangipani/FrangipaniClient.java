@@ -413,9 +413,9 @@ public final class FrangipaniClient {
     return submit(subject, settings.workstation().maxCalls(), work);
   }
 
-  private <T> CompletionStage<T> submit(String subject, int most, BiConsumer<Mount, Call<T>> work) {
+  private <T> CompletionStage<T> submit(String subject, int max, BiConsumer<Mount, Call<T>> work) {
     Objects.requireNonNull(subject);
-    if (underWay.size() >= most) {
+    if (underWay.size() >= max) {
       return CompletableFuture.failedFuture(Reason.OVERLOADED.at(subject));
     }
     return submit(subject, work, new CompletableFuture<>());

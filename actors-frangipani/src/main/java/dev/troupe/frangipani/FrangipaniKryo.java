@@ -22,7 +22,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of messages and events, each for life. */
+/** The numbers of messages and events, which never change. */
 @InternalApi
 public final class FrangipaniKryo implements KryoModule {
   @Override

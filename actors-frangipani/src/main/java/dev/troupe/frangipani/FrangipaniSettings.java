@@ -16,26 +16,26 @@ public record FrangipaniSettings(
       return time(key, Duration.ofMillis(1));
     }
 
-    Duration time(String key, Duration least) {
+    Duration time(String key, Duration min) {
       Duration value = config.getDuration(path + key);
       require(
           key,
-          value.compareTo(least) >= 0 && value.compareTo(Duration.ofDays(1)) <= 0,
-          "from " + least.toMillis() + " ms to 1 day");
+          value.compareTo(min) >= 0 && value.compareTo(Duration.ofDays(1)) <= 0,
+          "from " + min.toMillis() + " ms to 1 day");
       return value;
     }
 
-    int count(String key, int least, int most) {
+    int count(String key, int min, int max) {
       int value = config.getInt(path + key);
       require(
           key,
-          least <= value && value <= most,
-          most == Integer.MAX_VALUE ? "at least " + least : least + " to " + most);
+          min <= value && value <= max,
+          max == Integer.MAX_VALUE ? "at least " + min : min + " to " + max);
       return value;
     }
 
-    long bytes(String key, long least) {
-      require(key, config.getBytes(path + key) >= least, "at least " + least + " bytes");
+    long bytes(String key, long min) {
+      require(key, config.getBytes(path + key) >= min, "at least " + min + " bytes");
       return config.getBytes(path + key);
     }
 

@@ -18,7 +18,7 @@ public final class Fsck {
   public static final String SNAPSHOT_PREFIX = "fsck-";
 
   private static final Pattern OWN_SNAPSHOT = Pattern.compile(SNAPSHOT_PREFIX + "(\\d{1,18})-\\d+");
-  private static final int MOST_ROUNDS = 8;
+  private static final int MAX_ROUNDS = 8;
 
   /**
    * The result.
@@ -41,21 +41,21 @@ public final class Fsck {
 
   /** Of the disk as it is now. */
   public CompletionStage<Report> check() {
-    return census().thenApply(disk -> report(disk, FsckRules.check(disk)));
+    return scan().thenApply(disk -> report(disk, FsckRules.check(disk)));
   }
 
   /** Of a snapshot that is there. */
   public CompletionStage<Report> check(String snapshot) {
-    return census(snapshot).thenApply(disk -> report(disk, FsckRules.check(disk)));
+    return scan(snapshot).thenApply(disk -> report(disk, FsckRules.check(disk)));
   }
 
   /** Checks and repairs in turn, as one repair may bring the next fault to light. */
   public CompletionStage<Report> repair() {
-    return repair(MOST_ROUNDS);
+    return repair(MAX_ROUNDS);
   }
 
   private CompletionStage<Report> repair(int rounds) {
-    return census()
+    return scan()
         .thenCompose(
             disk -> {
               List<FsckRules.Problem> problems = FsckRules.check(disk);
@@ -84,7 +84,7 @@ public final class Fsck {
             });
   }
 
-  private CompletionStage<Census> census() {
+  private CompletionStage<MetadataScan> scan() {
     return live.map()
         .thenCompose(
             map ->
@@ -102,16 +102,16 @@ public final class Fsck {
                     tx -> SNAPSHOT_PREFIX + tx.writer().lease() + "-" + tx.writer().nextHandle()))
         .thenCompose(live::snapshot)
         .thenCompose(
-            taken -> andFinally(census(taken.name()), () -> live.deleteSnapshot(taken.name())));
+            taken -> andFinally(scan(taken.name()), () -> live.deleteSnapshot(taken.name())));
   }
 
   /**
    * What follows runs on the default dispatcher: in the live workstation a long check would cost
    * its lease.
    */
-  private CompletionStage<Census> census(String name) {
+  private CompletionStage<MetadataScan> scan(String name) {
     FrangipaniClient snapshot = live.mountSnapshot(name);
-    return andFinally(Census.of(snapshot, progress), snapshot::unmount);
+    return andFinally(MetadataScan.of(snapshot, progress), snapshot::unmount);
   }
 
   /** Of a check that was killed: its name has a lease that is over. */
@@ -137,7 +137,7 @@ public final class Fsck {
         .thenComposeAsync(tidied -> work, live.executor());
   }
 
-  private static Report report(Census disk, List<FsckRules.Problem> problems) {
+  private static Report report(MetadataScan disk, List<FsckRules.Problem> problems) {
     List<Finding> findings = problems.stream().map(FsckRules.Problem::finding).toList();
     long directories = disk.inodes.values().stream().filter(Inode::isDirectory).count();
     return new Report(

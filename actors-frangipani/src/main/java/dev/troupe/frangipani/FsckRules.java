@@ -19,17 +19,17 @@ final class FsckRules {
 
   private record Name(long directory, String name) {}
 
-  private final Census disk;
+  private final MetadataScan disk;
   private final Map<Long, Name> firstNames = new HashMap<>();
   private final Map<Long, Integer> links = new HashMap<>();
   private final List<Problem> problems = new ArrayList<>();
 
-  private FsckRules(Census disk) {
+  private FsckRules(MetadataScan disk) {
     this.disk = disk;
   }
 
   /** In the order of their kinds, which is the order in which to repair them. */
-  static List<Problem> check(Census disk) {
+  static List<Problem> check(MetadataScan disk) {
     FormatMark.requireKnown(disk.formatMark);
     FsckRules rules = new FsckRules(disk);
     rules.walk(disk.inodes.get(Layout.ROOT));

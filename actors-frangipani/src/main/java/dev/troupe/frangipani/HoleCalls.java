@@ -12,7 +12,7 @@ public record HoleCalls(Vfs vfs) {
     return vfs.run(file.path, tx -> HoleRules.seek(tx, file, from, data));
   }
 
-  /** Checks that the bytes before {@code to} have room, and lets the file grow to there. */
+  /** Checks that the bytes before {@code to} have space, and lets the file grow to there. */
   public VfsCall<Void> allocate(OpenFile file, long from, long to, boolean keepSize) {
     return vfs.change(file.path, tx -> HoleRules.allocate(tx, file, from, to, keepSize));
   }

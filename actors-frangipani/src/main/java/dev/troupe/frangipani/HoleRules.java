@@ -31,7 +31,7 @@ final class HoleRules {
     return file.holes.contains(from) ? Math.min(file.holes.endOfRun(from), file.size) : from;
   }
 
-  /** Petal reserves no room, even for an overwrite. So this checks that there is enough now. */
+  /** Petal reserves no space, even for an overwrite. So this checks that there is enough now. */
   static void allocate(Transaction tx, OpenFile open, long from, long to, boolean keepSize) {
     Inode file = FileRules.accessed(tx, open, Mode.EXCLUSIVE, from);
     FileRules.requireFit(open, to);

@@ -14,7 +14,7 @@ final class Holes {
   static final Holes NONE = new Holes(new int[0]);
 
   /** Beyond so many the shortest is forgotten, so that the inode stays one block. */
-  static final int MOST = 4096;
+  static final int MAX = 4096;
 
   /** The first block of each hole and the one after its last, ascending. */
   private final int[] bounds;
@@ -82,7 +82,7 @@ final class Holes {
     }
     System.arraycopy(bounds, after, next, count, bounds.length - after);
     Holes changed = new Holes(Arrays.copyOf(next, count + bounds.length - after));
-    return changed.bounds.length > 2 * MOST ? changed.withoutShortest() : changed;
+    return changed.bounds.length > 2 * MAX ? changed.withoutShortest() : changed;
   }
 
   private Holes withoutShortest() {

@@ -14,7 +14,7 @@ import java.util.Map;
  * an intent ends there.
  */
 final class Intents {
-  private static final int MOST = 8;
+  private static final int MAX = 8;
 
   /** The oldest first. */
   private final Map<Long, Cut> byLock = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ final class Intents {
   void add(List<Cut> intents) {
     for (Cut intent : intents) {
       byLock.put(Layout.lockOf(intent.block()), intent);
-      if (byLock.size() > MOST) {
+      if (byLock.size() > MAX) {
         byLock.remove(byLock.keySet().iterator().next());
       }
     }

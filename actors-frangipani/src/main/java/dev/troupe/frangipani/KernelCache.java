@@ -16,8 +16,8 @@ import java.util.function.LongConsumer;
  * of their own.
  */
 final class KernelCache {
-  private static final long MOST_NAME_NANOS = 500_000_000;
-  private static final int MOST_PINS = 8192;
+  private static final long MAX_NAME_NANOS = 500_000_000;
+  private static final int MAX_PINS = 8192;
 
   /** Attributes that the kernel has got under the present lock. */
   private record Sent(long node, boolean cached) {}
@@ -125,7 +125,7 @@ final class KernelCache {
     if (!child.isDirectory() || names.isContended(parent)) {
       return 0;
     }
-    long nanos = Math.min(MOST_NAME_NANOS, leaseNanos() / 20);
+    long nanos = Math.min(MAX_NAME_NANOS, leaseNanos() / 20);
     // Twice, as the kernel counts from when the calling thread runs again.
     Runnable remember = () -> names.add(parent, name, child.number(), now() + 2 * nanos);
     tx.onCommit(remember); // a revoke may come before the reply
@@ -158,7 +158,7 @@ final class KernelCache {
       mount.onOpened(lock);
     }
     pinsByLock.put(lock, new Pin(node, now() + leaseNanos() / 5));
-    if (pinsByLock.size() > MOST_PINS) {
+    if (pinsByLock.size() > MAX_PINS) {
       unpin(oldestPin().node());
     }
   }

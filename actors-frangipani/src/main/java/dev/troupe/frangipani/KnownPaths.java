@@ -19,11 +19,11 @@ final class KnownPaths {
   /** The least recently used first. */
   private final Map<Long, Name> byLock = new LinkedHashMap<>(64, 0.75f, true);
 
-  private final int most;
+  private final int max;
   private final LongPredicate isInUse;
 
-  KnownPaths(int most, LongPredicate isInUse) {
-    this.most = most;
+  KnownPaths(int max, LongPredicate isInUse) {
+    this.max = max;
     this.isInUse = isInUse;
   }
 
@@ -32,7 +32,7 @@ final class KnownPaths {
     Name name = of(lock);
     name.directory = above;
     name.text = text;
-    for (int tries = 0; tries < 4 && byLock.size() > most; tries++) {
+    for (int tries = 0; tries < 4 && byLock.size() > max; tries++) {
       long oldest = byLock.keySet().iterator().next();
       Name evicted = byLock.remove(oldest);
       if (isInUse.test(oldest)) {

@@ -29,9 +29,10 @@ import java.util.function.Consumer;
 /** The shared disk under one lease. */
 final class LiveMount extends Mount implements ClerkSession.Listener {
   /**
-   * While Petal has less room than this beyond what is dirty, the workstation asks again and again.
+   * While Petal has less space than this beyond what is dirty, the workstation asks again and
+   * again.
    */
-  private static final long LOW_ROOM = 4 << 20;
+  private static final long LOW_SPACE = 4 << 20;
 
   final WriteBack writeBack = new WriteBack(this);
   final Unwritten unwritten = new Unwritten(this);
@@ -43,7 +44,7 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   private Allocator allocator;
   private Leases roster = Leases.NONE;
   private long reapedNanos;
-  private boolean asksForRoom;
+  private boolean asksForSpace;
   private boolean unmounting;
   private boolean leaving;
 
@@ -121,10 +122,10 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
       reapedNanos = now;
       orphans.reapAll();
     }
-    if (!asksForRoom && petal.room() - writeBack.unwrittenBytes() < LOW_ROOM) {
-      asksForRoom = true;
-      petal.usage(usage -> asksForRoom = false);
-      writeBackIfDirty(); // deletions make room only in Petal
+    if (!asksForSpace && petal.space() - writeBack.unwrittenBytes() < LOW_SPACE) {
+      asksForSpace = true;
+      petal.usage(usage -> asksForSpace = false);
+      writeBackIfDirty(); // deletions make space only in Petal
     }
   }
 
@@ -222,7 +223,7 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   @Override
   public List<Put> blocksToHandOver(long lock) {
-    return cache.blocksOf(lock, session.roomForBlocks());
+    return cache.blocksOf(lock, session.spaceForBlocks());
   }
 
   private void writeBackIfDirty() {
@@ -355,10 +356,10 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   }
 
   /**
-   * A write is refused before it enters the cache, so that Petal has room for all that is there.
+   * A write is refused before it enters the cache, so that Petal has space for all that is there.
    */
-  void requireRoom(String path) {
-    if (petal.room() <= writeBack.unwrittenBytes()) {
+  void requireSpace(String path) {
+    if (petal.space() <= writeBack.unwrittenBytes()) {
       throw Reason.NO_SPACE.at(path);
     }
   }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class Losses {
   /** Beyond so many bytes, the lost pages of mappings are saved in several parts. */
-  private static final long MOST_PAGE_BYTES = 16 << 20;
+  private static final long MAX_PAGE_BYTES = 16 << 20;
 
   /** A folder's lost changes, made before {@code untilNanos}, and the processes that know. */
   private record FolderLoss(long generation, long untilNanos, Set<Long> told) {}
@@ -78,7 +78,7 @@ final class Losses {
         .put(position, bytes);
     any = true;
     pageBytes += bytes.length;
-    if (pageBytes > MOST_PAGE_BYTES) {
+    if (pageBytes > MAX_PAGE_BYTES) {
       List.copyOf(pagesByLock.keySet()).forEach(this::savePages);
     }
   }

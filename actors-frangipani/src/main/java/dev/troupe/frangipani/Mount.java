@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** The locks, cache and open files of a workstation under one lease. */
 abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMount {
-  private static final int MOST_HINTS = 4096;
+  private static final int MAX_HINTS = 4096;
 
   private record Condition(BooleanSupplier holds, Runnable then) {}
 
@@ -181,7 +181,7 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   final void onUsed(long lock, boolean changed) {
     if (changed) {
       onlyRead.remove(lock);
-    } else if (onlyRead.add(lock) && onlyRead.size() > MOST_HINTS) {
+    } else if (onlyRead.add(lock) && onlyRead.size() > MAX_HINTS) {
       onlyRead.clear();
     }
   }

@@ -17,7 +17,7 @@ final class NameRules {
         .absent()
         .requireFits(kind, kind == FileKind.FILE ? Reason.IS_DIRECTORY : Reason.NOT_FOUND);
     Inode parent = tx.edit(place.parent());
-    tx.writer().requireRoom(place.path());
+    tx.writer().requireSpace(place.path());
     Inode made = tx.writer().allocator().allocate(tx, place.path());
     made.begin(kind, tx.version(), mode, tx.now());
     if (tx.confinement() != null) {
@@ -75,7 +75,7 @@ final class NameRules {
 
   static void link(Transaction tx, Lookup place, Inode file) {
     place.absent().requireFits(file.kind, Reason.NOT_FOUND);
-    tx.writer().requireRoom(place.path());
+    tx.writer().requireSpace(place.path());
     Directory.add(tx, place.parent(), place.name(), file);
     changed(tx, file).links++;
   }
@@ -176,7 +176,7 @@ final class NameRules {
   }
 
   static void setXattr(Transaction tx, Inode inode, String name, ByteString value) {
-    tx.writer().requireRoom(name);
+    tx.writer().requireSpace(name);
     Inode edited = changed(tx, inode);
     edited.xattrs = edited.xattrs.with(name, value);
   }

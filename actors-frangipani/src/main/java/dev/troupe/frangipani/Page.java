@@ -32,7 +32,7 @@ final class Page implements Content {
     into.put(bytes, Math.min(from, length), stored).put(ZEROS, 0, count - stored);
   }
 
-  /** A page that {@code fillsUp} gets all its room at once. */
+  /** A page that {@code fillsUp} gets all its space at once. */
   void write(int from, int count, ByteBuffer source, boolean fillsUp) {
     int end = Math.max(length, from + count);
     if (shared || end > bytes.length) {
@@ -62,8 +62,8 @@ final class Page implements Content {
     return Arrays.equals(bytes, from, to, ZEROS, from, to);
   }
 
-  void shorten(long most) {
-    length = (int) Math.min(length, most);
+  void shorten(long max) {
+    length = (int) Math.min(length, max);
   }
 
   /** The bytes, which no later write changes. */

@@ -14,15 +14,15 @@ final class ParentTable {
    */
   record Link(long parent, long cursor, int lookups) {}
 
-  private final int mostSlots;
+  private final int maxSlots;
   private long[] nodes = new long[16];
   private long[] places = new long[16];
   private int[] lookups = new int[16];
   private int size;
 
-  /** With three quarters of {@code mostSlots}, a power of two, a new link replaces an old one. */
-  ParentTable(int mostSlots) {
-    this.mostSlots = mostSlots;
+  /** With three quarters of {@code maxSlots}, a power of two, a new link replaces an old one. */
+  ParentTable(int maxSlots) {
+    this.maxSlots = maxSlots;
   }
 
   /** Null if there is none. */
@@ -35,7 +35,7 @@ final class ParentTable {
 
   void put(long node, Link link) {
     if (size == nodes.length / 4 * 3 && nodes[find(node)] == 0) {
-      makeRoom(node);
+      makeSpace(node);
     }
     int at = find(node);
     size += nodes[at] == 0 ? 1 : 0;
@@ -57,8 +57,8 @@ final class ParentTable {
     size--;
   }
 
-  private void makeRoom(long node) {
-    if (nodes.length < mostSlots) {
+  private void makeSpace(long node) {
+    if (nodes.length < maxSlots) {
       grow();
       return;
     }

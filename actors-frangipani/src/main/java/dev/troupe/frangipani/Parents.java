@@ -16,9 +16,9 @@ final class Parents {
    * Takes 20 MiB for 786,432 directories. A rename that lacks a link answers ESTALE, and the kernel
    * looks its path up again, but never the working directory.
    */
-  private static final int MOST_SLOTS = 1 << 20;
+  private static final int MAX_SLOTS = 1 << 20;
 
-  private final ParentTable byNode = new ParentTable(MOST_SLOTS);
+  private final ParentTable byNode = new ParentTable(MAX_SLOTS);
 
   void onLookup(long node, long parent, String name) {
     Link old = byNode.get(node);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * without telling, so their inodes go with their last name, while a program may still stat them.
  */
 final class SpecialNodes {
-  private static final int MOST = 8192;
+  private static final int MAX = 8192;
 
   /** The oldest first. */
   private final Map<Long, Inode> byNode = new LinkedHashMap<>();
@@ -19,7 +19,7 @@ final class SpecialNodes {
     if (inode.kind.isSpecial()) {
       byNode.remove(NodeId.of(inode));
       byNode.put(NodeId.of(inode), inode);
-      if (byNode.size() > MOST) {
+      if (byNode.size() > MAX) {
         byNode.remove(byNode.keySet().iterator().next());
       }
     }

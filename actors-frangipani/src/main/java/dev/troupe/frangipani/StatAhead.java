@@ -11,7 +11,7 @@ import java.util.List;
  * batches.
  */
 final class StatAhead {
-  private static final int MOST_LISTINGS = 8;
+  private static final int MAX_LISTINGS = 8;
   private static final int TICKS_KEPT = 25;
 
   private static final class Listed {
@@ -34,7 +34,7 @@ final class StatAhead {
     listed.rest = entries;
     listed.usedAtTick = mount.ticks();
     listings.addFirst(listed);
-    if (listings.size() > MOST_LISTINGS) {
+    if (listings.size() > MAX_LISTINGS) {
       listings.removeLast();
     }
   }

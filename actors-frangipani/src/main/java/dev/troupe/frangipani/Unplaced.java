@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Unplaced {
   /** With a small file's data the record is then still a short block, which costs one sync. */
-  static final int MOST_BYTES = 12 << 10;
+  static final int MAX_BYTES = 12 << 10;
 
   /** Well below the most, or the blocks of a busy directory would go in place at each sync. */
   private static final int KEPT_BYTES = 4 << 10;
@@ -74,7 +74,7 @@ final class Unplaced {
       }
     }
     others.sort(Comparator.comparingLong(Unplaced::bytes));
-    boolean tooMany = others.stream().mapToLong(Unplaced::bytes).sum() > MOST_BYTES;
+    boolean tooMany = others.stream().mapToLong(Unplaced::bytes).sum() > MAX_BYTES;
     long kept = 0;
     for (List<Put> puts : others) {
       kept += bytes(puts);

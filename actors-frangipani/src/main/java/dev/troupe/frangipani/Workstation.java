@@ -198,9 +198,9 @@ final class Workstation {
         .forEach(call -> call.timeOut(mount.problem()));
     mount.tick(now);
     // With nothing to lose, it is not worth more than the lease that others would wait for.
-    long patience =
+    long timeout =
         losesChanges() || !waiting.isEmpty() ? limit : settings.lock().lease().toNanos() / 2;
-    if (unmountingSince.isPresent() && now - unmountingSince.getAsLong() > patience) {
+    if (unmountingSince.isPresent() && now - unmountingSince.getAsLong() > timeout) {
       givesUp = true;
       mount.end(losesChanges() ? Reason.LEASE_LOST : Reason.CLOSED);
     }

@@ -54,7 +54,7 @@ final class WriteBack {
   private boolean refused;
   private long count;
   private long sequence;
-  private int mostParts;
+  private int maxParts;
   private long runningBytes;
   private long cleanAtNanos;
   private long writtenAtNanos;
@@ -265,7 +265,7 @@ final class WriteBack {
     List<Put> log =
         new LogRecord(mount.lease(), ++sequence, metadata, cuts, both, data, undo)
             .blocks(mount.slot());
-    mostParts = Math.max(mostParts, log.size());
+    maxParts = Math.max(maxParts, log.size());
     return log;
   }
 
@@ -345,7 +345,7 @@ final class WriteBack {
   }
 
   /**
-   * Even Petal's reserve is used up. The write-back goes on when there is room, but nobody waits
+   * Even Petal's reserve is used up. The write-back goes on when there is space, but nobody waits
    * for that.
    */
   void onNoSpace() {
@@ -374,10 +374,10 @@ final class WriteBack {
 
   /** When nothing is dirty, and nothing will be. */
   void eraseLog(Runnable then) {
-    if (mostParts == 0) {
+    if (maxParts == 0) {
       then.run();
     } else {
-      logs.erase(mount.slot(), mostParts, then);
+      logs.erase(mount.slot(), maxParts, then);
     }
   }
 

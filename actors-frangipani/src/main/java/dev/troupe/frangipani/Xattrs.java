@@ -15,7 +15,7 @@ record Xattrs(SortedMap<String, ByteString> byName) {
   static final Xattrs NONE = new Xattrs(new TreeMap<>());
 
   /** With the most locked ranges, or the longest target, the inode is then still one block. */
-  static final int MOST_BYTES = 24 << 10;
+  static final int MAX_BYTES = 24 << 10;
 
   private static final String CAPABILITIES = "security.capability";
   private static final int LENGTHS = 1 + Short.BYTES;
@@ -34,7 +34,7 @@ record Xattrs(SortedMap<String, ByteString> byName) {
     SortedMap<String, ByteString> all = new TreeMap<>(byName);
     all.put(name, value);
     Xattrs more = new Xattrs(all);
-    if (more.storedBytes() > MOST_BYTES) {
+    if (more.storedBytes() > MAX_BYTES) {
       throw Reason.NO_SPACE.at(name, "the extended attributes of a file have 24 KiB at most");
     }
     return more;

@@ -45,8 +45,8 @@ class ExtendedFormatTest {
     Inode file = new Inode(Layout.inode(7));
     file.begin(FileKind.FILE, 2, 0644, Instant.EPOCH);
     file.ranges = Collections.nCopies(FileRules.MAX_RANGES, new Inode.Range(5, 6, 7, 8, true));
-    file.xattrs = Xattrs.NONE.with("a", ByteString.fromArray(new byte[Xattrs.MOST_BYTES - 4]));
-    for (int i = 0; i < Holes.MOST; i++) {
+    file.xattrs = Xattrs.NONE.with("a", ByteString.fromArray(new byte[Xattrs.MAX_BYTES - 4]));
+    for (int i = 0; i < Holes.MAX; i++) {
       file.holes = file.holes.with(2 * i, 2 * i + 1);
     }
     assertThat(file.encode()).hasSizeLessThanOrEqualTo(Blocks.SIZE);

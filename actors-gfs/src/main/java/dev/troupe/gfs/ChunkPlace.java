@@ -11,7 +11,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Where one chunk of a file is.
  *
  * @param index counted from 0
- * @param handle the chunk's number for life (§2.3)
+ * @param handle the chunk's permanent number (§2.3)
  * @param version a replica of a lower one is stale (§4.5)
  * @param replicas the chunkservers that are known to have it, in no order; none while the master
  *     has not heard from them. Of a lost chunk, those with a damaged replica

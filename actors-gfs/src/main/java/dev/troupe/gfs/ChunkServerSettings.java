@@ -49,7 +49,7 @@ public record ChunkServerSettings(
    * @param directWrites whether large appends pass the page cache by
    * @param journalBytes how large a disk's journal may get; 0 for none
    * @param smallAppend appends up to so many bytes are synced in the journal alone
-   * @param checkpointAfter how long changes stay in the journal while it has room
+   * @param checkpointAfter how long changes stay in the journal while it has space
    * @param scrubBytesPerSecond how fast each disk is scrubbed; 0 for never
    * @param scrubInterval the least time from the start of one pass to that of the next
    * @param maxReplicas on all disks together
@@ -90,7 +90,7 @@ public record ChunkServerSettings(
           config.duration("scrub.interval"),
           config.text("max-replicas").equals("auto")
               ? HeapRules.filesFor(Runtime.getRuntime().maxMemory())
-              : config.count("max-replicas", 1, HeapRules.MOST_FILES));
+              : config.count("max-replicas", 1, HeapRules.MAX_FILES));
     }
 
     @InternalApi
@@ -99,8 +99,8 @@ public record ChunkServerSettings(
     }
   }
 
-  /** Room for some pieces under way; with less a single client would be refused. */
-  private static final long LEAST_MEMORY = 8L * GfsLimits.PIECE;
+  /** Space for some pieces under way; with less a single client would be refused. */
+  private static final long MIN_MEMORY = 8L * GfsLimits.PIECE;
 
   /**
    * Reads {@code troupe.gfs} of an application's configuration.
@@ -122,7 +122,7 @@ public record ChunkServerSettings(
         sync.equals("ack"),
         config.duration("heartbeat"),
         config.text("chunkserver.rack"),
-        config.bytes("chunkserver.memory", LEAST_MEMORY, Long.MAX_VALUE),
+        config.bytes("chunkserver.memory", MIN_MEMORY, Long.MAX_VALUE),
         config.keptFree("chunkserver.kept-free"),
         config.count("chunkserver.open-files", 16, Integer.MAX_VALUE),
         config.duration("chunkserver.data-kept"),

@@ -45,6 +45,6 @@ public record ClientSettings(
         config.bytes("client.append-queue-bytes", GfsLimits.PIECE, Long.MAX_VALUE),
         config.timer("client.append-idle"),
         application.getBoolean("troupe.gfs.client.local-reads"),
-        (int) config.bytes("packs.max-file-size", 0, PackRange.MOST));
+        (int) config.bytes("packs.max-file-size", 0, PackRange.MAX));
   }
 }

@@ -106,29 +106,29 @@ final class ConnectedGfs extends NamespaceCalls {
   }
 
   @Override
-  public CompletionStage<List<FileStatus>> list(String path, String after, int most) {
-    if (most < 1) {
+  public CompletionStage<List<FileStatus>> list(String path, String after, int max) {
+    if (max < 1) {
       throw new IllegalArgumentException("most must be at least 1");
     }
     CompletableFuture<List<FileStatus>> all = new CompletableFuture<>();
-    list(path, after, most, new ArrayList<>(), all);
+    list(path, after, max, new ArrayList<>(), all);
     return all;
   }
 
   private void list(
       String path,
       String after,
-      int most,
+      int max,
       List<FileStatus> found,
       CompletableFuture<List<FileStatus>> all) {
-    int page = Math.min(most - found.size(), PAGE);
+    int page = Math.min(max - found.size(), PAGE);
     askMaster(path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after, page, true))
         .thenAccept(
             answer -> {
               GfsMessage.Listing listing = PackedListing.of(answer);
               found.addAll(listing.files());
-              if (listing.more() && found.size() < most) {
-                list(path, name(found.get(found.size() - 1)), most, found, all);
+              if (listing.more() && found.size() < max) {
+                list(path, name(found.get(found.size() - 1)), max, found, all);
               } else {
                 all.complete(Collections.unmodifiableList(found));
               }
@@ -160,15 +160,15 @@ final class ConnectedGfs extends NamespaceCalls {
   }
 
   @Override
-  public CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
-    if (first < 0 || most < 1) {
+  public CompletionStage<List<FileChunk>> locations(String path, int first, int max) {
+    if (first < 0 || max < 1) {
       throw new IllegalArgumentException("first must be at least 0, and most at least 1");
     }
-    return locations(path, first, most, ReadRules::holders);
+    return locations(path, first, max, ReadRules::holders);
   }
 
   private CompletionStage<List<FileChunk>> locations(
-      String path, int first, int most, Function<ChunkPlace, List<String>> nodes) {
+      String path, int first, int max, Function<ChunkPlace, List<String>> nodes) {
     return stat(path)
         .thenApply(
             file -> {
@@ -177,11 +177,11 @@ final class ConnectedGfs extends NamespaceCalls {
               }
               return file;
             })
-        .thenCompose(file -> chunks(path, file, first, most, nodes));
+        .thenCompose(file -> chunks(path, file, first, max, nodes));
   }
 
   private CompletionStage<List<FileChunk>> chunks(
-      String path, FileStatus file, int first, int most, Function<ChunkPlace, List<String>> nodes) {
+      String path, FileStatus file, int first, int max, Function<ChunkPlace, List<String>> nodes) {
     if (file.chunks() == 1 && first == 0) { // A stream would cost more than the question.
       return places(path, file, 0)
           .thenApply(places -> places.chunks().get(0))
@@ -191,7 +191,7 @@ final class ConnectedGfs extends NamespaceCalls {
     return Source.range(first, Math.max(first, file.chunks() - 1), PAGE)
         .mapAsync(1, from -> places(path, file, from))
         .mapConcat(places -> places.chunks())
-        .take(most)
+        .take(max)
         .mapAsync(1, place -> chunk(path, file, place, nodes.apply(place)))
         .runWith(Sink.seq(), system);
   }

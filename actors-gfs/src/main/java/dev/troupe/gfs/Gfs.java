@@ -78,9 +78,9 @@ public interface Gfs extends AutoCloseable {
    * A part of {@link #list(String)}, for a folder of any size.
    *
    * @param after the name behind which to begin; empty for the first part
-   * @param most at least 1; there are fewer only at the folder's end
+   * @param max at least 1; there are fewer only at the folder's end
    */
-  CompletionStage<List<FileStatus>> list(String path, String after, int most);
+  CompletionStage<List<FileStatus>> list(String path, String after, int max);
 
   /**
    * Deletes a file or folder.
@@ -89,7 +89,7 @@ public interface Gfs extends AutoCloseable {
    */
   CompletionStage<Done> delete(String path, boolean recursive);
 
-  /** Deletes like {@link #delete}, but what is deleted cannot be undeleted and frees its room. */
+  /** Deletes like {@link #delete}, but what is deleted cannot be undeleted and frees its space. */
   CompletionStage<Done> deleteForGood(String path, boolean recursive);
 
   /** What was deleted at a path or below it, and can still be undeleted (§4.4). */
@@ -108,7 +108,7 @@ public interface Gfs extends AutoCloseable {
   CompletionStage<Done> undelete(String path, String to);
 
   /**
-   * Frees the room of all that {@link #listDeleted} lists, at once: those who still read it fail.
+   * Frees the space of all that {@link #listDeleted} lists, at once: those who still read it fail.
    *
    * @return how many deletions that were
    */
@@ -188,10 +188,10 @@ public interface Gfs extends AutoCloseable {
    * A part of {@link #locations(String)}, for a file of any size.
    *
    * @param first the index of a chunk, counted from 0
-   * @param most at least 1; there are fewer only at the file's end
+   * @param max at least 1; there are fewer only at the file's end
    */
-  default CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
-    return locations(path).thenApply(all -> all.stream().skip(first).limit(most).toList());
+  default CompletionStage<List<FileChunk>> locations(String path, int first, int max) {
+    return locations(path).thenApply(all -> all.stream().skip(first).limit(max).toList());
   }
 
   /** As {@link #locations(String)}, but each chunk's nodes begin with the one that cached it. */
@@ -316,7 +316,7 @@ public interface Gfs extends AutoCloseable {
    * Appends a record to a file of records, at least once and as a whole; makes the file, and the
    * folders above it, if they are missing. Completes when all replicas have the record.
    *
-   * @param record of at most {@link RecordFormat#MOST} bytes, and a quarter of a chunk
+   * @param record of at most {@link RecordFormat#MAX} bytes, and a quarter of a chunk
    */
   CompletionStage<Done> append(String path, ByteString record);
 

@@ -13,7 +13,7 @@ public final class GfsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** A path that is longer is shortened in the message. */
-  private static final int MOST_SHOWN = 300;
+  private static final int MAX_SHOWN = 300;
 
   private final Refusal why;
   private final String path;
@@ -92,8 +92,8 @@ public final class GfsException extends RuntimeException {
   /** It neither fills a terminal nor gives it orders, whatever the path is. */
   private static String message(String given, String text) {
     String path = given.replaceAll("\\p{Cntrl}", "?");
-    if (path.length() > MOST_SHOWN) {
-      String begin = path.substring(0, MOST_SHOWN / 2);
+    if (path.length() > MAX_SHOWN) {
+      String begin = path.substring(0, MAX_SHOWN / 2);
       return String.format(
           Locale.ROOT,
           "%s... (%,d characters): %s",

@@ -22,7 +22,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of this module's messages and events, in two ranges. Each is for life. */
+/** The numbers of this module's messages and events, in two ranges. None ever changes. */
 @InternalApi
 public final class GfsKryo implements KryoModule {
 
@@ -191,7 +191,7 @@ public final class GfsKryo implements KryoModule {
     table.add(70_135, ObjectProblem.class);
     table.add(70_150, GfsMessage.BytesToVerify.class, new BytesToVerifySerializer());
     table.add(70_151, GfsMessage.ReplicaFile.class);
-    table.add(70_152, GfsMessage.ReplicaRoom.class);
+    table.add(70_152, GfsMessage.ReplicaSpace.class);
     registerPacks(table);
     table.add(70_180, Quota.class);
     table.add(70_181, AttributeMessage.SetQuota.class);

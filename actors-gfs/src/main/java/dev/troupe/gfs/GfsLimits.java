@@ -26,7 +26,7 @@ public final class GfsLimits {
 
   private GfsLimits() {}
 
-  /** Whether at most a tenth of a chunkserver's room for replicas is left. */
+  /** Whether at most a tenth of a chunkserver's space for replicas is left. */
   public static boolean isShort(long replicas, long free) {
     return free <= replicas / 9;
   }

@@ -246,7 +246,7 @@ public sealed interface GfsMessage extends KryoMessage {
   /**
    * Data for a later {@link Write}, passed on along the chain while it is kept here (§3.2). Answer:
    * {@link Pushed}, from each chunkserver of the chain; or {@link Refused}, with the number of the
-   * data as its id, from one that has no room for it now.
+   * data as its id, from one that has no space for it now.
    *
    * @param replyTo null if nobody is to be answered, as when a primary repeats it to a secondary
    * @param bytes at most {@link GfsLimits#PIECE}
@@ -283,7 +283,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param offset where the replica ends before it
    * @param data what is appended; null for zeros
    * @param zeros how many of them: the padding behind the last record of a full chunk
-   * @param life of the primary: one that has begun anew is another one, and counts anew
+   * @param incarnation of the primary: one that has begun anew is another one, and counts anew
    */
   @InternalApi
   record Apply(
@@ -294,17 +294,18 @@ public sealed interface GfsMessage extends KryoMessage {
       long offset,
       DataId data,
       long zeros,
-      long life)
+      long incarnation)
       implements ToChunkServer {}
 
   /**
    * How it went at a secondary.
    *
    * @param refusal null if all mutations up to this serial are applied; else why this one is not
-   * @param life of the primary that has ordered it
+   * @param incarnation of the primary that has ordered it
    */
   @InternalApi
-  record Applied(String server, long handle, long version, long serial, Refusal refusal, long life)
+  record Applied(
+      String server, long handle, long version, long serial, Refusal refusal, long incarnation)
       implements ToChunkServer {}
 
   /** All replicas of the version have it from this offset of the chunk on. */
@@ -404,13 +405,13 @@ public sealed interface GfsMessage extends KryoMessage {
    * Makes an empty replica, once: after a loss, a late duplicate would make an empty one of the
    * current version.
    *
-   * @param life of the chunkserver that is meant; 0 for any
+   * @param incarnation of the chunkserver that is meant; 0 for any
    * @param mayOverdraw whether a full disk takes it too, since it will free more than it needs
    */
   @InternalApi
   @Growing
   record CreateReplica(
-      Address replyTo, long id, long handle, long version, long life, boolean mayOverdraw)
+      Address replyTo, long id, long handle, long version, long incarnation, boolean mayOverdraw)
       implements ReplicaOrder {}
 
   /**
@@ -469,8 +470,8 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param bytesPerSecond how fast at most, so that clients are not in its way; 0 for no bound
    * @param fromHandle the chunk that is read there: another one for a copy on write (§3.4), where
    *     {@code from} may be this chunkserver
-   * @param life of the chunkserver that is meant; 0 for any. After a loss, a late duplicate would
-   *     make a replica of the current version that lacks what was appended since
+   * @param incarnation of the chunkserver that is meant; 0 for any. After a loss, a late duplicate
+   *     would make a replica of the current version that lacks what was appended since
    */
   @InternalApi
   @Growing
@@ -484,7 +485,7 @@ public sealed interface GfsMessage extends KryoMessage {
       long fromVersion,
       long bytesPerSecond,
       long fromHandle,
-      long life)
+      long incarnation)
       implements ReplicaOrder {}
 
   /**
@@ -506,25 +507,30 @@ public sealed interface GfsMessage extends KryoMessage {
    * asks. Answer: {@link Registered}.
    *
    * @param server where it is reached
-   * @param life drawn at each start of the chunkserver
+   * @param incarnation drawn at each start of the chunkserver
    * @param part 0 with all of a few replicas. A negative one only offers them: it is answered by
-   *     {@link ReportWanted}, and counts this life's registrations from -1 down
+   *     {@link ReportWanted}, and counts this incarnation's registrations from -1 down
    * @param last whether it has all replicas
    */
   @InternalApi
   record Register(
-      Address server, long life, String rack, int part, boolean last, List<ReplicaReport> replicas)
+      Address server,
+      long incarnation,
+      String rack,
+      int part,
+      boolean last,
+      List<ReplicaReport> replicas)
       implements ToMaster {}
 
   /**
    * The master wants the next part of a registration that was offered. Answer: {@link Report}.
    *
-   * @param round which of this life's registrations, counted from 1
+   * @param round which of this incarnation's registrations, counted from 1
    * @param after the handle behind which the part begins
    * @param most replicas in it; 0 if the chunkserver is only to wait
    */
   @InternalApi
-  record ReportWanted(Address master, long life, int round, long after, int most)
+  record ReportWanted(Address master, long incarnation, int round, long after, int most)
       implements ToChunkServer {}
 
   /**
@@ -533,16 +539,21 @@ public sealed interface GfsMessage extends KryoMessage {
    */
   @InternalApi
   record Report(
-      String server, long life, int round, long after, long upTo, List<ReplicaReport> replicas)
+      String server,
+      long incarnation,
+      int round,
+      long after,
+      long upTo,
+      List<ReplicaReport> replicas)
       implements ToMaster {}
 
-  /** The master knows this life of the chunkserver, which may serve now. */
+  /** The master knows this incarnation of the chunkserver, which may serve now. */
   @InternalApi
-  record Registered(Address master, long life) implements ToChunkServer {}
+  record Registered(Address master, long incarnation) implements ToChunkServer {}
 
-  /** The master does not know this life: {@link Register} again. */
+  /** The master does not know this incarnation: {@link Register} again. */
   @InternalApi
-  record Unknown(Address master, long life) implements ToChunkServer {}
+  record Unknown(Address master, long incarnation) implements ToChunkServer {}
 
   /**
    * Goes before each {@link Heartbeat} of a chunkserver whose heap or inodes are nearly used up.
@@ -552,7 +563,8 @@ public sealed interface GfsMessage extends KryoMessage {
    */
   @InternalApi
   @Growing
-  record ReplicaRoom(String server, long life, int free, String limit) implements ToMaster {}
+  record ReplicaSpace(String server, long incarnation, int free, String limit)
+      implements ToMaster {}
 
   /**
    * Comes regularly.
@@ -568,7 +580,7 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record Heartbeat(
       Address server,
-      long life,
+      long incarnation,
       long sentNanos,
       long freeBytes,
       long usedBytes,
@@ -589,7 +601,7 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record HeartbeatSeen(
       Address master,
-      long life,
+      long incarnation,
       long sentNanos,
       List<Long> extended,
       List<ReplicaReport> garbage,
@@ -726,7 +738,7 @@ public sealed interface GfsMessage extends KryoMessage {
   record Undelete(Address replyTo, long id, String path, long deletion, String to)
       implements MasterRequest {}
 
-  /** Frees the room of some of what {@link ListDeleted} lists. Answer: {@link Purged}. */
+  /** Frees the space of some of what {@link ListDeleted} lists. Answer: {@link Purged}. */
   @InternalApi
   record Purge(Address replyTo, long id, String path) implements MasterRequest {}
 

@@ -68,7 +68,7 @@ public record GfsSettings(
       int snapshotEvents,
       int files) {
 
-    /** What a file with a chunk takes of the master's heap, with room for longer names. */
+    /** What a file with a chunk takes of the master's heap, with space for longer names. */
     @InternalApi public static final long FILE_BYTES = 150;
 
     /** What the metadata may take of the heap of the master's node. */
@@ -118,7 +118,7 @@ public record GfsSettings(
   }
 
   private static Packs packs(CheckedConfig config) {
-    int file = (int) config.bytes("packs.max-file-size", 0, PackRange.MOST);
+    int file = (int) config.bytes("packs.max-file-size", 0, PackRange.MAX);
     return new Packs(
         file,
         (int) config.bytes("packs.size", Math.max(LEAST_CHUNK, 4L * file), 16 << 20),
@@ -161,6 +161,6 @@ public record GfsSettings(
         config.count("master.snapshot-events", 1, Integer.MAX_VALUE),
         config.text(FILES).equals(AUTO)
             ? HeapRules.filesFor(Runtime.getRuntime().maxMemory())
-            : config.count(FILES, 1, HeapRules.MOST_FILES));
+            : config.count(FILES, 1, HeapRules.MAX_FILES));
   }
 }

@@ -9,7 +9,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Who orders the mutations of a chunk (§3.1).
  *
  * @param index of the chunk in its file, counted from 0
- * @param handle the chunk's number for life
+ * @param handle the chunk's permanent number
  * @param version of this lease: there is one primary for each version, and a mutation is
  *     acknowledged only when all replicas of the version have it
  * @param length of the chunk when the lease began; it may have grown since

@@ -23,7 +23,7 @@ public final class RecordFormat {
   public static final int HEADER = 28;
 
   /** The most bytes that a record can have in any file. */
-  public static final int MOST = GfsLimits.PIECE - HEADER;
+  public static final int MAX = GfsLimits.PIECE - HEADER;
 
   @InternalApi public static final int MAGIC = 0x47465372;
   private static final int CHECKED = HEADER - Integer.BYTES;
@@ -31,7 +31,7 @@ public final class RecordFormat {
   private RecordFormat() {}
 
   /** The most bytes that a record can have in a file with chunks of this size (§3.3). */
-  public static int most(long chunkSize) {
+  public static int max(long chunkSize) {
     return (int) Math.min(GfsLimits.PIECE, chunkSize / 4) - HEADER;
   }
 

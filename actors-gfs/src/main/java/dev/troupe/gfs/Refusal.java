@@ -14,7 +14,7 @@ public enum Refusal {
   NOT_EMPTY,
   /** The path, name or number is not one that can be used; the text says why. */
   BAD_REQUEST,
-  /** No chunkserver has room, there are too few of them, or a quota is used up; again later. */
+  /** No chunkserver has space, there are too few of them, or a quota is used up; again later. */
   NO_ROOM,
   /** Too much waits already; again later. */
   BUSY,

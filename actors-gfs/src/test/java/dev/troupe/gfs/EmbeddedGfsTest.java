@@ -322,7 +322,7 @@ class EmbeddedGfsTest {
     assertThat(await(gfs.records("/log").runWith(Sink.seq(), system))).isEqualTo(records);
     assertRefused(gfs.read("/log").runWith(Sink.ignore(), system), Refusal.BAD_REQUEST);
     assertRefused(
-        gfs.append("/log", ByteString.fromArray(new byte[RecordFormat.MOST + 1])),
+        gfs.append("/log", ByteString.fromArray(new byte[RecordFormat.MAX + 1])),
         Refusal.BAD_REQUEST);
   }
 

@@ -72,7 +72,7 @@ class MasterArrivalsTest {
 
   @Test
   void itWaitsForThoseWhoseFirstHeartbeatCameBeforeTheyKnewTheirRoom() {
-    arriveWithoutRoom();
+    arriveWithoutSpace();
     world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0, null));
     world.sim.runFor(Duration.ofMillis(100));
     LATE.forEach(name -> world.servers.get(name).freeBytes = 10L << 30);
@@ -82,11 +82,11 @@ class MasterArrivalsTest {
 
   @Test
   void itDoesNotWaitForFullOnes() {
-    arriveWithoutRoom();
+    arriveWithoutSpace();
     assertThat(write(3, true)).containsOnly(1);
   }
 
-  private void arriveWithoutRoom() {
+  private void arriveWithoutSpace() {
     LATE.forEach(name -> world.servers.get(name).freeBytes = 0);
     LATE.forEach(name -> world.sim.node(name).restart());
     world.sim.runFor(Duration.ofMillis(700)); // One heartbeat of each.

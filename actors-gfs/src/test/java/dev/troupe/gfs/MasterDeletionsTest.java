@@ -252,12 +252,14 @@ class MasterDeletionsTest {
     for (int i = 0; i < 4; i++) {
       servers.admit(servers.create(new Address("s" + i, "", 0, ""), 1, ""), 0);
     }
-    assertThat(GarbageRules.lackRoom(servers.all(), settings)).as("before any heartbeat").isFalse();
+    assertThat(GarbageRules.lackSpace(servers.all(), settings))
+        .as("before any heartbeat")
+        .isFalse();
     servers.get("s0").usedBytes = 1L << 40;
-    assertThat(GarbageRules.lackRoom(servers.all(), settings)).isFalse();
+    assertThat(GarbageRules.lackSpace(servers.all(), settings)).isFalse();
     servers.get("s1").usedBytes = 1L << 40;
     servers.get("s1").freeBytes = 1L << 30;
-    assertThat(GarbageRules.lackRoom(servers.all(), settings)).isTrue();
+    assertThat(GarbageRules.lackSpace(servers.all(), settings)).isTrue();
   }
 
   @Test

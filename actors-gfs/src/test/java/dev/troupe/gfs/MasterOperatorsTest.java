@@ -37,7 +37,7 @@ class MasterOperatorsTest {
     ScriptedChunkServer server = new ScriptedChunkServer(node, rack);
     server.tellsUse = true;
     world.servers.put(node, server);
-    world.sim.node(node, life -> server.start(new SimulatedNetwork(life), "master"));
+    world.sim.node(node, incarnation -> server.start(new SimulatedNetwork(incarnation), "master"));
     world.sim.runUntil("it registers", () -> server.registered, MINUTE);
     return server;
   }

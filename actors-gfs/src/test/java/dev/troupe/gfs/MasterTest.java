@@ -157,11 +157,11 @@ class MasterTest {
       MasterRequest folder = new MakeFolder(client(), 77, "/b");
       assertThat(world.askAgain(new MakeFolder(client(), 76, "/a"))).isInstanceOf(Done.class);
 
-      assertNoRoom(world.askAgain(folder));
-      assertNoRoom(world.ask(id -> new OpenDraft(client(), id, 0, 0)));
-      assertNoRoom(world.ask(id -> new CreateRecords(client(), id, "/more", 0, 0)));
-      assertNoRoom(world.publish(draft, "/new/file", 0));
-      assertNoRoom(world.ask(id -> new AskLease(client(), id, log, 3, 0, null)));
+      assertNoSpace(world.askAgain(folder));
+      assertNoSpace(world.ask(id -> new OpenDraft(client(), id, 0, 0)));
+      assertNoSpace(world.ask(id -> new CreateRecords(client(), id, "/more", 0, 0)));
+      assertNoSpace(world.publish(draft, "/new/file", 0));
+      assertNoSpace(world.ask(id -> new AskLease(client(), id, log, 3, 0, null)));
       assertThat(world.publish(draft, "/a/file", 0)).isInstanceOf(Status.class);
 
       world.ask(id -> new Delete(client(), id, "/a", true, true));
@@ -169,7 +169,7 @@ class MasterTest {
     }
   }
 
-  private static void assertNoRoom(GfsMessage.Answer answer) {
+  private static void assertNoSpace(GfsMessage.Answer answer) {
     Refused refused = (Refused) answer;
     assertThat(refused.why()).isEqualTo(Refusal.NO_ROOM);
     assertThat(refused.text()).contains("troupe.gfs.master.files");

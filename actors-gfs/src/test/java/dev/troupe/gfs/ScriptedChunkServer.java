@@ -60,7 +60,7 @@ public final class ScriptedChunkServer {
   private SimulatedNetwork network;
   private Address self;
   private Address master;
-  private long life;
+  private long incarnation;
 
   ScriptedChunkServer(String node, String rack) {
     this.node = node;
@@ -70,7 +70,7 @@ public final class ScriptedChunkServer {
   Behavior<?> start(SimulatedNetwork world, String masterNode) {
     network = world;
     master = SimulatedNetwork.address(masterNode, GfsActors.MASTER);
-    life = world.world().random().nextLong();
+    incarnation = world.world().random().nextLong();
     registered = false;
     leases.clear();
     return Behaviors.<Object>setup(
@@ -120,7 +120,7 @@ public final class ScriptedChunkServer {
           master,
           new Heartbeat(
               self,
-              life,
+              incarnation,
               network.monotonicNanos(),
               freeBytes,
               tellsUse ? replicas.values().stream().mapToLong(ReplicaReport::length).sum() : 0,
@@ -129,7 +129,8 @@ public final class ScriptedChunkServer {
               false,
               List.of()));
     } else {
-      network.send(master, new Register(self, life, rack, 0, true, List.copyOf(replicas.values())));
+      network.send(
+          master, new Register(self, incarnation, rack, 0, true, List.copyOf(replicas.values())));
     }
   }
 

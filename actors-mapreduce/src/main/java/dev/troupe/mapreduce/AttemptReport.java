@@ -38,7 +38,7 @@ public record AttemptReport(
     implements KryoMessage {
 
   /** A worker's report must fit into one message. */
-  @InternalApi public static final int MOST_MISSING = 256;
+  @InternalApi public static final int MAX_MISSING = 256;
 
   /**
    * Output of a map task that a reduce task needs and does not get.

@@ -96,7 +96,7 @@ public final class JobRegistry
     INSTANCE
   }
 
-  /** The end of a large job may make room for several. */
+  /** The end of a large job may make space for several. */
   private enum StartNext implements Command {
     INSTANCE
   }
@@ -277,7 +277,8 @@ public final class JobRegistry
     List<String> all = List.copyOf(ids);
     for (WorkerReport report : reports) {
       network.send(
-          report.worker(), new ReportSeen(report.life(), report.number(), all, JobFormat.OF_JOBS));
+          report.worker(),
+          new ReportSeen(report.incarnation(), report.number(), all, JobFormat.OF_JOBS));
     }
   }
 

@@ -16,7 +16,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record JobSnapshot(
     String job,
-    int lives,
+    int incarnations,
     List<MapsOn> maps,
     List<MapsOn> lost,
     List<Integer> reduces,

@@ -80,7 +80,7 @@ public record JobStatus(
         0);
   }
 
-  /** This status with as many of these inputs as it has room for. */
+  /** This status with as many of these inputs as it has space for. */
   @InternalApi
   public JobStatus withInputs(List<String> all) {
     int count = 0;

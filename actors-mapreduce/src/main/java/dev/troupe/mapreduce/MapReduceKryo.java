@@ -19,7 +19,7 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskProgress;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of this module's messages and events. Each is for life. */
+/** The numbers of this module's messages and events. None ever changes. */
 @InternalApi
 public final class MapReduceKryo implements KryoModule {
 

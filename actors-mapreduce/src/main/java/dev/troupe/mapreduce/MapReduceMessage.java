@@ -109,16 +109,16 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * of them ends. Answer: {@link ReportSeen}, and what coordinators want of it.
    *
    * @param worker where it is reached
-   * @param life drawn at each start of the worker
+   * @param incarnation drawn at each start of the worker
    * @param number counted by the worker
    * @param rack where its machine stands
-   * @param slots how many attempts it runs at once; 0 while its disk has no room
+   * @param slots how many attempts it runs at once; 0 while its disk has no space
    * @param foreign those of its attempts that are not in the format {@link JobFormat#OF_JOBS}
    * @param format the cluster version that it knows; 5 if its program has the version 6
    * @param attempts all that run, or that no coordinator has settled yet
    * @param busy how many slots are taken, also by attempts that are being stopped
-   * @param declined orders since its last report for which it had no room
-   * @param full why its disk has room for no job; else empty
+   * @param declined orders since its last report for which it had no space
+   * @param full why its disk has space for no job; else empty
    * @param evicted the jobs that have not fitted on its disk, each with the cause
    * @param cold whether its next task would have to start a JVM
    * @param noSandbox why it takes no tasks of users' jobs; empty if it does
@@ -127,7 +127,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
   @Growing
   record WorkerReport(
       Address worker,
-      long life,
+      long incarnation,
       long number,
       String rack,
       int slots,
@@ -143,8 +143,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
       List<AttemptId> queued)
       implements ToRegistry {
 
-    /** Why it has no room or no sandbox for the job; empty if it may have. */
-    public String noRoomFor(String job) {
+    /** Why it has no space or no sandbox for the job; empty if it may have. */
+    public String noSpaceFor(String job) {
       return takesOwnerOf(job) ? evicted.getOrDefault(job, full) : noSandbox;
     }
 
@@ -169,14 +169,15 @@ public sealed interface MapReduceMessage extends KryoMessage {
   /**
    * The registry has seen a report.
    *
-   * @param life of the worker that made it
+   * @param incarnation of the worker that made it
    * @param number of the report
    * @param jobs that have not ended, and the ids of such pipelines. What a worker has of other
    *     jobs, since before it made the report, is garbage
    * @param format {@link JobFormat#OF_JOBS}
    */
   @Growing
-  record ReportSeen(long life, long number, List<String> jobs, int format) implements ToWorker {}
+  record ReportSeen(long incarnation, long number, List<String> jobs, int format)
+      implements ToWorker {}
 
   /** What a coordinator wants of a worker. */
   sealed interface Order extends ToWorker {
@@ -258,11 +259,11 @@ public sealed interface MapReduceMessage extends KryoMessage {
   /**
    * A place in a node's list of a job's map output.
    *
-   * @param life of the worker whose list it is; any other begins with the first place
+   * @param incarnation of the worker whose list it is; any other begins with the first place
    * @param index in the list
    * @param offset in that output's partition
    */
-  record OutputCursor(long life, int index, long offset) implements KryoMessage {
+  record OutputCursor(long incarnation, int index, long offset) implements KryoMessage {
     @InternalApi public static final OutputCursor FIRST = new OutputCursor(0, 0, 0);
   }
 

@@ -93,19 +93,15 @@ public record MapReduceSettings(
             duration(config, "client.timeout", TICK)));
   }
 
-  private static int count(Config config, String key, int least, int most) {
+  private static int count(Config config, String key, int min, int max) {
     int value = config.getInt(PATH + key);
-    return require(config, key, value >= least && value <= most, least + " to " + most, value);
+    return require(config, key, value >= min && value <= max, min + " to " + max, value);
   }
 
-  private static int bytes(Config config, String key, int least, int most) {
+  private static int bytes(Config config, String key, int min, int max) {
     long value = config.getBytes(PATH + key);
     return require(
-        config,
-        key,
-        value >= least && value <= most,
-        least + " to " + most + " bytes",
-        (int) value);
+        config, key, value >= min && value <= max, min + " to " + max + " bytes", (int) value);
   }
 
   private static double factor(Config config, String key) {
@@ -113,14 +109,14 @@ public record MapReduceSettings(
     return require(config, key, value >= 1, "at least 1", value);
   }
 
-  private static Duration duration(Config config, String key, Duration least) {
+  private static Duration duration(Config config, String key, Duration min) {
     Duration value = config.getDuration(PATH + key);
-    String rule = "at least " + least.toMillis() + " ms";
-    return atMost(LONGEST_WAIT, require(config, key, value.compareTo(least) >= 0, rule, value));
+    String rule = "at least " + min.toMillis() + " ms";
+    return atMost(LONGEST_WAIT, require(config, key, value.compareTo(min) >= 0, rule, value));
   }
 
-  private static Duration atMost(Duration most, Duration value) {
-    return value.compareTo(most) > 0 ? most : value;
+  private static Duration atMost(Duration max, Duration value) {
+    return value.compareTo(max) > 0 ? max : value;
   }
 
   private static <T> T require(Config config, String key, boolean holds, String rule, T value) {

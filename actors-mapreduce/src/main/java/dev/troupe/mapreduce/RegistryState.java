@@ -35,12 +35,12 @@ import org.apache.pekko.annotation.InternalApi;
 public final class RegistryState {
 
   /** Of all running jobs together: their coordinators keep some 300 bytes for each. */
-  public static final int MOST_MAP_TASKS_AT_ONCE = 300_000;
+  public static final int MAX_MAP_TASKS_AT_ONCE = 300_000;
 
   /** So many users can have their whole history at the same time. */
   private static final int WHOLE_HISTORIES = 5;
 
-  private static final int MOST_ENDED = 10_000;
+  private static final int MAX_ENDED = 10_000;
 
   private final int history;
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
@@ -175,7 +175,7 @@ public final class RegistryState {
 
   /** How many ended jobs are remembered in all. */
   private static int ofAllUsers(int history) {
-    return Math.max(history, Math.min(MOST_ENDED, WHOLE_HISTORIES * history));
+    return Math.max(history, Math.min(MAX_ENDED, WHOLE_HISTORIES * history));
   }
 
   private void forget(JobStatus status) {
@@ -300,16 +300,16 @@ public final class RegistryState {
   }
 
   /** The lowest number of a coordinator that no job has, if there is memory for this job too. */
-  public OptionalInt freeCoordinator(int most, JobAccepted next) {
+  public OptionalInt freeCoordinator(int max, JobAccepted next) {
     int running =
         jobs.values().stream()
             .filter(job -> !job.waits())
             .mapToInt(job -> AcceptedJobs.mapTasks(job.accepted()))
             .sum();
-    if (running + AcceptedJobs.mapTasks(next) > MOST_MAP_TASKS_AT_ONCE) {
+    if (running + AcceptedJobs.mapTasks(next) > MAX_MAP_TASKS_AT_ONCE) {
       return OptionalInt.empty();
     }
-    return IntStream.range(0, most)
+    return IntStream.range(0, max)
         .filter(number -> jobs.values().stream().noneMatch(job -> job.coordinator() == number))
         .findFirst();
   }

@@ -120,13 +120,13 @@ public final class TaskLogs {
    * Up to {@link #PIECE} bytes of a log, as they were printed; none at its end, or if it has been
    * deleted. The stage fails with a {@link JobRefusedException} if the log's node does not answer.
    */
-  public CompletionStage<byte[]> read(TaskLog log, long offset, int mostBytes) {
+  public CompletionStage<byte[]> read(TaskLog log, long offset, int maxBytes) {
     Stream<Address> there = nodes.get().stream().filter(node -> node.node().equals(log.node()));
     return there
         .findFirst()
         .map(
             node ->
-                ask(node, (to, id) -> new ReadLog(to, id, log.attempt(), offset, mostBytes))
+                ask(node, (to, id) -> new ReadLog(to, id, log.attempt(), offset, maxBytes))
                     .thenApply(answer -> ((LogPiece) answer).bytes()))
         .orElseGet(
             () ->
@@ -135,9 +135,9 @@ public final class TaskLogs {
   }
 
   /** The end of a log as {@link #printable} text; otherwise like {@link #read}. */
-  public CompletionStage<String> tail(TaskLog log, int mostBytes) {
-    int most = Math.min(mostBytes, PIECE);
-    return read(log, Math.max(0, log.bytes() - most), most)
+  public CompletionStage<String> tail(TaskLog log, int maxBytes) {
+    int max = Math.min(maxBytes, PIECE);
+    return read(log, Math.max(0, log.bytes() - max), max)
         .thenApply(bytes -> printable(new String(bytes, StandardCharsets.UTF_8)));
   }
 

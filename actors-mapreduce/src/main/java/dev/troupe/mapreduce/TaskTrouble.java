@@ -20,7 +20,7 @@ public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, Li
     implements KryoMessage {
 
   /** Each takes two attempts, of .NUMBERS_OF_A_LIFE. */
-  @InternalApi public static final int MOST_DEADLY = 4_000;
+  @InternalApi public static final int MAX_DEADLY = 4_000;
 
   public static TaskTrouble none(TaskId task) {
     return new TaskTrouble(task, List.of(), -1, List.of());
@@ -28,7 +28,7 @@ public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, Li
 
   public TaskTrouble and(AttemptFailed failure) {
     long record = failure.fault().record();
-    boolean again = record >= 0 && record == lastRecord && deadly.size() < MOST_DEADLY;
+    boolean again = record >= 0 && record == lastRecord && deadly.size() < MAX_DEADLY;
     return new TaskTrouble(
         task,
         append(failed, failure.attempt()),

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
-import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.SpaceWatch;
 import dev.troupe.mapreduce.worker.Slots;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,7 +28,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private record Gone(String attempt) implements Command {}
 
-  private record RoomChanged(RoomWatch.News news) implements Command {}
+  private record SpaceChanged(SpaceWatch.News news) implements Command {}
 
   private enum Heartbeat implements Command {
     INSTANCE
@@ -39,7 +39,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private Worker(
       ActorContext<Command> context,
       WorkerSetup setup,
-      RoomWatch.Starter starter,
+      SpaceWatch.Starter starter,
       Restarted restarted) {
     super(context);
     if (restarted.failure() != null) {
@@ -51,13 +51,13 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         new Slots.Mailbox(
             context.messageAdapter(AttemptReport.class, Stands::new),
             context.messageAdapter(ToWorker.class, FromNetwork::new),
-            news -> self.tell(new RoomChanged(news)),
+            news -> self.tell(new SpaceChanged(news)),
             (actor, attempt) -> context.watchWith(actor, new Gone(attempt)));
     this.slots = new Slots(context, mailbox, setup, starter, restarted.found());
   }
 
   /** Makes a worker with this watch over its disk, reached under {@link MapReduceActors#WORKER}. */
-  public static Behavior<Command> create(WorkerSetup setup, RoomWatch.Starter starter) {
+  public static Behavior<Command> create(WorkerSetup setup, SpaceWatch.Starter starter) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Heartbeat.INSTANCE, setup.settings().heartbeatInterval());
@@ -67,7 +67,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   /** Until the disk is in order, the worker is not there. */
   private static Behavior<Command> restart(
-      ActorContext<Command> context, WorkerSetup setup, RoomWatch.Starter starter) {
+      ActorContext<Command> context, WorkerSetup setup, SpaceWatch.Starter starter) {
     context.pipeToSelf(Slots.restart(setup), Restarted::new);
     return Behaviors.receive(Command.class)
         .onMessage(Restarted.class, restarted -> new Worker(context, setup, starter, restarted))
@@ -82,7 +82,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(Stands.class, stands -> stay(() -> slots.onStands(stands.report())))
         .onMessage(Gone.class, gone -> stay(() -> slots.onGone(gone.attempt())))
         .onMessageEquals(Heartbeat.INSTANCE, () -> stay(slots::onHeartbeat))
-        .onMessage(RoomChanged.class, changed -> stay(() -> slots.onRoom(changed.news())))
+        .onMessage(SpaceChanged.class, changed -> stay(() -> slots.onSpace(changed.news())))
         .onSignal(PreRestart.class, signal -> stay(slots::close))
         .onSignal(PostStop.class, signal -> stay(slots::close))
         .build();

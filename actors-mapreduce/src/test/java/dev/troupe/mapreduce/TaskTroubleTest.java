@@ -45,8 +45,8 @@ class TaskTroubleTest {
   @Test
   void codeThatFailsOnEveryRecordEndsTheJobBeforeAttemptsRunOutOfNumbers() {
     long[] eachTwice =
-        LongStream.range(0, 2L * TaskTrouble.MOST_DEADLY + 4).map(n -> n / 2).toArray();
+        LongStream.range(0, 2L * TaskTrouble.MAX_DEADLY + 4).map(n -> n / 2).toArray();
     assertThat(after(eachTwice).count(true)).isEqualTo(4);
-    assertThat(eachTwice).hasSizeLessThan(AttemptId.NUMBERS_OF_A_LIFE);
+    assertThat(eachTwice).hasSizeLessThan(AttemptId.NUMBERS_OF_AN_INCARNATION);
   }
 }

@@ -30,10 +30,10 @@ import java.util.stream.LongStream;
 
 /** The streams of all persistence ids, each with a single writer. */
 final class EventTable {
-  private static final int MOST_CHANGED_HEADS = 16_384;
+  private static final int MAX_CHANGED_HEADS = 16_384;
 
   /** Many small range deletions slow RocksDB's reads down. */
-  private static final int LEAST_RANGE = 256;
+  private static final int MIN_RANGE = 256;
 
   /** A writer is named by a UUID. */
   private static final int WRITER_BYTES = 36;
@@ -72,7 +72,7 @@ final class EventTable {
   private void setHead(byte[] stream, Head head) {
     lastRead = null;
     changed.put(ByteBuffer.wrap(stream), head);
-    if (changed.size() > MOST_CHANGED_HEADS) {
+    if (changed.size() > MAX_CHANGED_HEADS) {
       flush();
     }
   }
@@ -266,7 +266,7 @@ final class EventTable {
     if (to <= head.deleted()) {
       return new Done();
     }
-    if (to - head.deleted() >= LEAST_RANGE) {
+    if (to - head.deleted() >= MIN_RANGE) {
       store.deleteRange(
           Table.EVENTS.key(stream, head.deleted() + 1), Table.EVENTS.key(stream, to + 1));
     } else {

@@ -26,7 +26,7 @@ final class ForwardingClient extends AbstractBehavior<ForwardingClient.Command> 
   static final String NAME = "replicated-client";
 
   /** Below the 3,072 messages that Artery queues for one node. */
-  private static final int MOST_OPEN = 2_048;
+  private static final int MAX_OPEN = 2_048;
 
   interface Command {}
 
@@ -75,7 +75,7 @@ final class ForwardingClient extends AbstractBehavior<ForwardingClient.Command> 
   }
 
   private Behavior<Command> onAsk(Ask ask) {
-    if (open.size() >= MOST_OPEN) {
+    if (open.size() >= MAX_OPEN) {
       ask.then().accept(new GroupAccess.Outcome(null, CallFailure.BUSY));
       return this;
     }

@@ -25,7 +25,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class GroupCalls {
   private static final String DISPATCHER = "troupe.replicated.dispatcher";
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MOST_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 4;
 
   private final ActorSystem<?> system;
   private final ReplicatedSettings settings;
@@ -157,7 +157,7 @@ final class GroupCalls {
         timesBusy = 0;
         return PAUSE;
       }
-      long nanos = PAUSE.toNanos() << Math.min(timesBusy++, MOST_DOUBLINGS);
+      long nanos = PAUSE.toNanos() << Math.min(timesBusy++, MAX_DOUBLINGS);
       return Duration.ofNanos(Math.max(PAUSE.toNanos(), Math.min(nanos, nanosLeft() / 2)));
     }
 

@@ -54,7 +54,7 @@ final class GroupCommit {
     }
   }
 
-  /** Sends what waits, unless writes are missing and there are more than at the look before. */
+  /** Sends what waits, unless writes are missing and there are more than at the check before. */
   private void gather(int before) {
     int now = waitingIfTooFew();
     if (now <= before) {

@@ -105,13 +105,13 @@ final class GroupStreams implements StreamStore {
   }
 
   @Override
-  public CompletionStage<Page> read(byte[] stream, long from, long to, int most) {
-    return page(new ReadEvents(stream, from, to, most, false));
+  public CompletionStage<Page> read(byte[] stream, long from, long to, int max) {
+    return page(new ReadEvents(stream, from, to, max, false));
   }
 
   @Override
-  public CompletionStage<Page> readForRecovery(byte[] stream, long from, long to, int most) {
-    return page(new ReadEvents(stream, from, to, most, true));
+  public CompletionStage<Page> readForRecovery(byte[] stream, long from, long to, int max) {
+    return page(new ReadEvents(stream, from, to, max, true));
   }
 
   @Override

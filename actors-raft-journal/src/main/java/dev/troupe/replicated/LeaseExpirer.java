@@ -28,7 +28,7 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
 
   private record Leads(boolean now) implements Command {}
 
-  private record Look() implements Command {}
+  private record Check() implements Command {}
 
   /** Has the stage of the first commit that the reply may lack. */
   private record Seen(GroupMessage reply, CompletableFuture<Void> nextCommit) implements Command {}
@@ -61,7 +61,7 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Leads.class, this::onLeads)
-        .onMessage(Look.class, look -> onLook())
+        .onMessage(Check.class, check -> onCheck())
         .onMessage(Seen.class, this::onSeen)
         .onMessage(Committed.class, committed -> keepLooking())
         .build();
@@ -74,13 +74,13 @@ final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
   }
 
   private Behavior<Command> keepLooking() {
-    if (leading && !timers.isTimerActive(new Look())) {
-      timers.startTimerWithFixedDelay(new Look(), group.settings().checkInterval());
+    if (leading && !timers.isTimerActive(new Check())) {
+      timers.startTimerWithFixedDelay(new Check(), group.settings().checkInterval());
     }
     return this;
   }
 
-  private Behavior<Command> onLook() {
+  private Behavior<Command> onCheck() {
     if (!looking) {
       looking = true;
       CompletableFuture<Void> next = group.nextCommit();

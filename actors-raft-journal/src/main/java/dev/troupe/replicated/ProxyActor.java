@@ -28,10 +28,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * went to a dead node has an unknown outcome, while one that waited here can go to the next.
  */
 final class ProxyActor extends AbstractBehavior<ProxyActor.Command> {
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(100);
 
   /** Well below the 3,072 messages that Artery queues for one node. */
-  private static final int MOST_UNDER_WAY = 1_024;
+  private static final int MAX_UNDER_WAY = 1_024;
 
   interface Command {}
 
@@ -42,7 +42,7 @@ final class ProxyActor extends AbstractBehavior<ProxyActor.Command> {
 
   private record Overdue(long id) implements Command {}
 
-  private record Look() implements Command {}
+  private record Check() implements Command {}
 
   private final TimerScheduler<Command> timers;
   private final ReplicatedGroup group;
@@ -85,7 +85,7 @@ final class ProxyActor extends AbstractBehavior<ProxyActor.Command> {
         .onMessage(Found.class, this::onFound)
         .onMessage(Pong.class, this::onPong)
         .onMessage(Overdue.class, late -> giveUp(List.of(late.id())))
-        .onMessage(Look.class, look -> goOn())
+        .onMessage(Check.class, check -> goOn())
         .onSignal(
             PostStop.class,
             stop ->
@@ -105,8 +105,8 @@ final class ProxyActor extends AbstractBehavior<ProxyActor.Command> {
   }
 
   private Behavior<Command> goOn() {
-    boolean heard = hostServes && now() - heardAt < LOOK_AGAIN.toNanos();
-    while (heard && !waiting.isEmpty() && underWay.size() < MOST_UNDER_WAY) {
+    boolean heard = hostServes && now() - heardAt < CHECK_AGAIN.toNanos();
+    while (heard && !waiting.isEmpty() && underWay.size() < MAX_UNDER_WAY) {
       Map.Entry<Long, Send> next = waiting.pollFirstEntry();
       underWay.put(next.getKey(), next.getValue());
       transport.send(
@@ -114,8 +114,8 @@ final class ProxyActor extends AbstractBehavior<ProxyActor.Command> {
           hostName,
           new Deliver(transport.address(), next.getKey(), next.getValue().message()));
     }
-    if (!(waiting.isEmpty() && underWay.isEmpty()) && !timers.isTimerActive(new Look())) {
-      timers.startSingleTimer(new Look(), LOOK_AGAIN);
+    if (!(waiting.isEmpty() && underWay.isEmpty()) && !timers.isTimerActive(new Check())) {
+      timers.startSingleTimer(new Check(), CHECK_AGAIN);
       if (!heard && !looking) {
         looking = true;
         getContext()

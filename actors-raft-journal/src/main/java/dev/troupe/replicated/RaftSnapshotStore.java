@@ -144,7 +144,7 @@ public final class RaftSnapshotStore extends SnapshotStore {
   }
 
   private CompletionStage<List<Snapshot>> find(
-      String persistenceId, SnapshotSelectionCriteria by, int most) {
+      String persistenceId, SnapshotSelectionCriteria by, int max) {
     FindSnapshots find =
         new FindSnapshots(
             Streams.events(persistenceId),
@@ -152,7 +152,7 @@ public final class RaftSnapshotStore extends SnapshotStore {
             by.maxSequenceNr(),
             by.minTimestamp(),
             by.maxTimestamp(),
-            most);
+            max);
     return calls.expect(Snapshots.class, find).thenApply(Snapshots::found);
   }
 

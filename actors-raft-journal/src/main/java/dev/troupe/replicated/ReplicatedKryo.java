@@ -8,7 +8,7 @@ import dev.troupe.replicated.index.Generation;
 import dev.troupe.replicated.index.Listing;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of this module's messages and rows, for life. */
+/** The numbers of this module's messages and rows, which never change. */
 @InternalApi
 public final class ReplicatedKryo implements KryoModule {
   @Override

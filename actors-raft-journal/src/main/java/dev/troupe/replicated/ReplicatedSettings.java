@@ -118,10 +118,10 @@ public record ReplicatedSettings(
     return Duration.ofMillis(within(key, millis, 10, Duration.ofDays(1).toMillis()));
   }
 
-  private static int within(String key, long value, long least, long most) {
-    if (value < least || value > most) {
+  private static int within(String key, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new ConfigException.BadValue(
-          PATH + key, value + " is not within " + least + " to " + most);
+          PATH + key, value + " is not within " + min + " to " + max);
     }
     return (int) value;
   }

@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * call.
  */
 public final class SingletonProxy<M> {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final ReplicatedGroup group;
   private final ActorRef<ProxyActor.Command> actor;
@@ -41,9 +41,9 @@ public final class SingletonProxy<M> {
       throw new IllegalArgumentException("the timeout must be above 0 and below a day: " + timeout);
     }
     byte[] bytes = codec.object(message);
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "a message of " + bytes.length + " bytes; the most is " + MOST_BYTES);
+          "a message of " + bytes.length + " bytes; the most is " + MAX_BYTES);
     }
     CompletableFuture<SingletonReply<Done>> outcome = new CompletableFuture<>();
     actor.tell(new ProxyActor.Send(bytes, timeout, outcome));

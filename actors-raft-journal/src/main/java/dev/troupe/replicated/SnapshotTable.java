@@ -38,11 +38,11 @@ final class SnapshotTable {
 
   Snapshots find(FindSnapshots find) {
     List<Snapshot> found = new ArrayList<>();
-    long least = Math.max(0, find.minSequence());
-    if (least <= find.maxSequence()) {
+    long min = Math.max(0, find.minSequence());
+    if (min <= find.maxSequence()) {
       store.scan(
           key(find.stream(), find.maxSequence()),
-          key(find.stream(), least - 1),
+          key(find.stream(), min - 1),
           (key, value) -> {
             Snapshot next = Wire.read(Snapshot.class, value);
             if (next.timestamp() >= find.minTime() && next.timestamp() <= find.maxTime()) {

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * @param end the number behind that of the last part
  */
 record CommandParts(long session, long first, long end) {
-  /** A session may keep half of all sessions' bytes, and needs room for replies too. */
+  /** A session may keep half of all sessions' bytes, and needs space for replies too. */
   static long largestCommand(RaftSettings settings) {
     return Math.max(settings.maxCommandBytes(), settings.sessions().maxBytes() / 8 * 3);
   }

@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
  */
 final class Envelopes {
 
-  /** Less than a frame has room for beside its payload; a larger message goes alone. */
-  static final int MOST_BYTES = 48 << 10;
+  /** Less than a frame has space for beside its payload; a larger message goes alone. */
+  static final int MAX_BYTES = 48 << 10;
 
   /** A message's numbers, at most. */
   private static final int FIELDS = 108;
@@ -35,11 +35,11 @@ final class Envelopes {
     this.toPeer = toPeer;
   }
 
-  /** Sends the peer's envelope first, if it has no room for this. */
+  /** Sends the peer's envelope first, if it has no space for this. */
   void add(Send send) {
     long bytes = bytes(send);
     Open full = open.get(send.peer());
-    if (full != null && full.bytes + bytes > MOST_BYTES) {
+    if (full != null && full.bytes + bytes > MAX_BYTES) {
       toPeer.accept(send.peer(), new Bundle(open.remove(send.peer()).beats));
     }
     Open envelope = open.computeIfAbsent(send.peer(), none -> new Open());

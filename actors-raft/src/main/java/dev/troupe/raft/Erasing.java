@@ -21,14 +21,14 @@ final class Erasing extends AbstractBehavior<Command> {
   }
 
   private final RaftSetup setup;
-  private final Parent life;
+  private final Parent incarnation;
   private int children = 2;
   private boolean journalled;
 
   private Erasing(Member me) {
     super(me.context());
     this.setup = me.setup();
-    this.life = me.parent();
+    this.incarnation = me.parent();
   }
 
   static Behavior<Command> begin(Member me) {
@@ -49,7 +49,7 @@ final class Erasing extends AbstractBehavior<Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Parent.OfLife.class, this::onOfLife)
+        .onMessage(Parent.OfLife.class, this::onOfIncarnation)
         .onMessage(SnapshotsDeleted.class, done -> RaftNode.create(setup.joining()))
         .onMessage(RaftNode.GetStatus.class, this::onGetStatus)
         .onAnyMessage(lost -> Behaviors.same())
@@ -62,8 +62,8 @@ final class Erasing extends AbstractBehavior<Command> {
     return this;
   }
 
-  private Behavior<Command> onOfLife(Parent.OfLife message) {
-    journalled |= life.isFor(message) && message.message() instanceof RaftStorage.Erased;
+  private Behavior<Command> onOfIncarnation(Parent.OfLife message) {
+    journalled |= incarnation.isFor(message) && message.message() instanceof RaftStorage.Erased;
     return this;
   }
 

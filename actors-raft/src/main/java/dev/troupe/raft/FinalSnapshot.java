@@ -25,7 +25,7 @@ final class FinalSnapshot {
     }
   }
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(10);
 
   /** Heartbeats for which a follower stays, so that its leader can commit what is under way. */
   private static final int NOTICE = 3;
@@ -96,6 +96,6 @@ final class FinalSnapshot {
       return;
     }
     me.compaction().startIfDue(requested ? Compaction.Transfer.NONE : role.transfer());
-    me.timers().startSingleTimer(take, take, LOOK_AGAIN);
+    me.timers().startSingleTimer(take, take, CHECK_AGAIN);
   }
 }

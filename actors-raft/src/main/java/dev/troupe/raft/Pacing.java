@@ -5,7 +5,7 @@ import dev.troupe.raft.RaftNode.Timeout;
 /**
  * Paces what a busy leader of a {@linkplain RaftNetwork#isThrifty thrifty} group sends. The
  * followers that made the last commit get each entry at once. The spare ones get the entries at
- * each ring of a timer, so many entries share their messages and syncs. If a follower stalls, a
+ * each firing of a timer, so many entries share their messages and syncs. If a follower stalls, a
  * spare one makes the next commit and takes its place.
  *
  * <p>Pacing only delays messages, so safety does not depend on it.

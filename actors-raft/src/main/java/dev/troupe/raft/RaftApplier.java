@@ -315,7 +315,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private void afterSlice() {
     reportApplied(nextDeadlineOrStop(lastEntry));
     lastEntry = null;
-    if (cost.takeSnapshotWish()) {
+    if (cost.takeSnapshotRequest()) {
       member.tell(new SnapshotWanted(appliedIndex));
     }
     speculator.ifPresent(it -> it.onApplied(appliedIndex, this::whenAdmitted));

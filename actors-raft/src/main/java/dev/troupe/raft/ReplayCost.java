@@ -25,7 +25,7 @@ final class ReplayCost {
   }
 
   /** True once for each stretch of work that is worth a snapshot. */
-  boolean takeSnapshotWish() {
+  boolean takeSnapshotRequest() {
     boolean worthIt =
         !writing && workNanos > Math.max(bearableNanos, WORK_PER_SNAPSHOT * snapshotNanos);
     if (worthIt) {

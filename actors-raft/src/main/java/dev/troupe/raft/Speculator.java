@@ -158,13 +158,13 @@ final class Speculator {
   private List<Entry> fireTimers(Speculate batch, long start) {
     List<Entry> fired = new ArrayList<>();
     long time = batch.timeMillis();
-    int room = setup.settings().maxAppendBytes();
-    while (machine.nextDeadline() <= time && room > 0 && now() - start <= BATCH_NANOS) {
+    int space = setup.settings().maxAppendBytes();
+    while (machine.nextDeadline() <= time && space > 0 && now() - start <= BATCH_NANOS) {
       byte[] command = machine.fireTimer(batch.firstIndex() + 1 + fired.size(), time).command();
       Entry entry =
           new Entry(batch.term(), time, Entry.Kind.COMMAND, Call.NO_SESSION, 0, 0, command);
       fired.add(entry);
-      room -= entry.bytes();
+      space -= entry.bytes();
     }
     return fired;
   }

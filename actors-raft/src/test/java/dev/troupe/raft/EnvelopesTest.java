@@ -46,7 +46,7 @@ class EnvelopesTest {
     envelopes.flush();
 
     assertThat(sent).isEqualTo(given);
-    assertThat(sizes).allMatch(size -> size <= Envelopes.MOST_BYTES).hasSizeLessThan(count);
+    assertThat(sizes).allMatch(size -> size <= Envelopes.MAX_BYTES).hasSizeLessThan(count);
   }
 
   private static RaftMessage append(int commandBytes) {

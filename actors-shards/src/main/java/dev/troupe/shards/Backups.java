@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * page is made of one page of each group, and its cursor is its number.
  */
 final class Backups {
-  private static final int MOST = 2;
+  private static final int MAX = 2;
   private static final byte[] GONE =
       Resp.error("NOBACKUP this node does not have that page of the backup");
 
@@ -58,7 +58,7 @@ final class Backups {
   }
 
   private void keep(long id, Backup backup) {
-    if (open.size() == MOST) {
+    if (open.size() == MAX) {
       open.remove(open.keySet().iterator().next()).close();
     }
     open.put(id, backup);

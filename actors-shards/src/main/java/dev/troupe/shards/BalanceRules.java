@@ -30,8 +30,8 @@ final class BalanceRules {
   }
 
   /** Why these are no names of groups. */
-  static Optional<String> objection(List<String> groups, int most) {
-    List<String> names = IntStream.rangeClosed(1, most).mapToObj(Shards::group).toList();
+  static Optional<String> objection(List<String> groups, int max) {
+    List<String> names = IntStream.rangeClosed(1, max).mapToObj(Shards::group).toList();
     if (groups.isEmpty()) {
       return Optional.of("name at least one group");
     }
@@ -40,9 +40,6 @@ final class BalanceRules {
         .findFirst()
         .map(
             group ->
-                "'"
-                    + group
-                    + "' is no group: their names are kv, and kv2 to "
-                    + Shards.group(most));
+                "'" + group + "' is no group: their names are kv, and kv2 to " + Shards.group(max));
   }
 }

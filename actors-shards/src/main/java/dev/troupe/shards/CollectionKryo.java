@@ -16,7 +16,7 @@ import dev.troupe.raft.kv.value.SetValue;
 import dev.troupe.raft.kv.value.SortedSetValue;
 import dev.troupe.raft.kv.value.StreamValue;
 
-/** The numbers of what collections add to the groups' logs and snapshots, each for life. */
+/** The numbers of what collections add to the groups' logs and snapshots, which never change. */
 final class CollectionKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -251,8 +251,8 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
 
   /** Any node takes writes for any other, so all refuse them once one is full. */
   private void mirror(Usage usage) {
-    int most = new NodeChoice(groups.hosting(), groups.placement().latest()).mostShards();
-    groups.setup.usage().mirror(usage.figures(), (double) most / Shards.COUNT);
+    int max = new NodeChoice(groups.hosting(), groups.placement().latest()).maxShards();
+    groups.setup.usage().mirror(usage.figures(), (double) max / Shards.COUNT);
   }
 
   private void guide(String group, MovableMember member, Map<String, String> addresses) {

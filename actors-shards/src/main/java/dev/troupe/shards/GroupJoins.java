@@ -21,9 +21,9 @@ record GroupJoins(ActorSystem<?> system, StorePart part) {
   /** For a page of small keys, or a session. */
   private static final int ENTRY_MARGIN = 320 << 10;
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(100);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
-  private static final int LOOKS = 100;
+  private static final int CHECKS = 100;
 
   /** A group needs all its founders. */
   CompletionStage<ShardConfiguration> join(List<String> names) {
@@ -48,24 +48,24 @@ record GroupJoins(ActorSystem<?> system, StorePart part) {
     Map<String, String> asked = part.store().hosting().spread() ? Map.of() : now.members();
     return require(now, asked)
         .thenCompose(able -> part.store().admin().spread(copies, now.voters()))
-        .thenCompose(spread -> whenHeard(asked.keySet(), LOOKS));
+        .thenCompose(spread -> whenHeard(asked.keySet(), CHECKS));
   }
 
   /** Nodes without a vote have sent their heartbeats for longer than the voters. */
-  private CompletionStage<Void> whenHeard(Set<String> voters, int looks) {
+  private CompletionStage<Void> whenHeard(Set<String> voters, int checks) {
     Hosting hosting = part.store().hosting();
     boolean heard =
         hosting.spread()
             && voters.stream()
                 .map(name -> hosting.nodes().get(name))
                 .allMatch(node -> node == null || node.health() == Hosting.Health.UP);
-    if (heard || looks == 0) {
+    if (heard || checks == 0) {
       return CompletableFuture.completedFuture(null);
     }
     Executor later =
-        CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+        CompletableFuture.delayedExecutor(CHECK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     return CompletableFuture.runAsync(() -> {}, later)
-        .thenCompose(due -> whenHeard(voters, looks - 1));
+        .thenCompose(due -> whenHeard(voters, checks - 1));
   }
 
   private CompletionStage<Void> require(Configuration now, Map<String, String> nodes) {

@@ -90,7 +90,7 @@ final class GroupRows {
     table.clear(Shards.firstSlot(shard), Shards.firstSlot(shard + 1), nextVersion());
   }
 
-  /** About what the rows take in a message; {@link ShardSettings#roomForRows} leaves a margin. */
+  /** About what the rows take in a message; {@link ShardSettings#spaceForRows} leaves a margin. */
   static long bytesOf(List<Row> rows) {
     long bytes = 0;
     for (Row row : rows) {

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Picks the calls that a store without disk room refuses, also where no Redis port has seen them.
+ * Picks the calls that a store without disk space refuses, also where no Redis port has seen them.
  */
 final class GrowthRules {
   private static final Set<KvOp> GROWING =

@@ -3,7 +3,7 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of the {@link HostMessage}s, each for life. */
+/** The numbers of the {@link HostMessage}s, which never change. */
 final class HeartbeatKryo implements KryoModule {
   @Override
   public int firstId() {

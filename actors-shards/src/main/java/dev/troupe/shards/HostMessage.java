@@ -63,10 +63,10 @@ sealed interface HostMessage extends GroupHost.Command, KryoMessage {
   @Growing
   record Usage(KvUsage.Figures figures, List<Long> expiring) implements KryoMessage {
     Usage and(Usage other) {
-      return other.room() < room() ? other : this;
+      return other.space() < space() ? other : this;
     }
 
-    private long room() {
+    private long space() {
       return figures.maxBytes() - figures.bytes();
     }
   }

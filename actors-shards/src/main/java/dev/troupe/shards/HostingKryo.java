@@ -3,7 +3,10 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of what a spread store adds to the controller's log and snapshots, each for life. */
+/**
+ * The numbers of what a spread store adds to the controller's log and snapshots, which never
+ * change.
+ */
 final class HostingKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -19,15 +19,15 @@ import java.util.TreeSet;
 
 /** How the controller's record of nodes and members changes. {@link NodeChoice} gives orders. */
 final class HostingRules {
-  static final int LEAST_COPIES = 3;
-  static final int MOST_COPIES = 9;
+  static final int MIN_COPIES = 3;
+  static final int MAX_COPIES = 9;
 
   private HostingRules() {}
 
   static Optional<String> objection(int copies) {
-    return copies < LEAST_COPIES || copies > MOST_COPIES
+    return copies < MIN_COPIES || copies > MAX_COPIES
         ? Optional.of(
-            "a group has %s to %s members, not %s".formatted(LEAST_COPIES, MOST_COPIES, copies))
+            "a group has %s to %s members, not %s".formatted(MIN_COPIES, MAX_COPIES, copies))
         : Optional.empty();
   }
 

@@ -16,10 +16,10 @@ import java.util.Map;
 /** Calls that one client has made one after the other, and that are executed together. */
 final class Job {
   /** Limits of what goes into one entry of a log, unless it is a single call. */
-  static final int MOST_BYTES = 256 << 10;
+  static final int MAX_BYTES = 256 << 10;
 
   /** A script may hold its group up for as long as a large entry does. */
-  private static final int SCRIPT_BYTES = MOST_BYTES / 16;
+  private static final int SCRIPT_BYTES = MAX_BYTES / 16;
 
   private static final int CALL_BYTES = 128;
 
@@ -79,17 +79,17 @@ final class Job {
   CallFailure obstacle = CallFailure.BUSY;
 
   /** Takes at most so many calls. */
-  Job(ArrayDeque<Request> queue, int most) {
+  Job(ArrayDeque<Request> queue, int max) {
     this.queue = queue;
     this.first = queue.element();
     this.alone = first.command().isOfWholeStore();
     this.wholeShards = alone ? shardsOf(first.call()) : 0;
     for (Request next : queue) {
       if (!operations.isEmpty()
-          && (operations.size() == most
+          && (operations.size() == max
               || first.standsAlone()
               || next.standsAlone()
-              || weight + next.weight() > MOST_BYTES)) {
+              || weight + next.weight() > MAX_BYTES)) {
         break;
       }
       operations.add(next.operation());

@@ -43,8 +43,8 @@ final class Jobs {
     return ready.isEmpty() ? null : begin(ready.remove(), Integer.MAX_VALUE);
   }
 
-  private Job begin(ArrayDeque<Request> queue, int most) {
-    Job job = new Job(queue, most);
+  private Job begin(ArrayDeque<Request> queue, int max) {
+    Job job = new Job(queue, max);
     running.add(job);
     return job;
   }

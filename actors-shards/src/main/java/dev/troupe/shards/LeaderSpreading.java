@@ -13,7 +13,7 @@ final class LeaderSpreading {
   /** A node that has just come back is slow, and may fail again. */
   private static final long STEADY_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final long MOST_LAG = 1_000;
+  private static final long MAX_LAG = 1_000;
 
   record Handover(String group, String to) {}
 
@@ -57,7 +57,7 @@ final class LeaderSpreading {
         .flatMap(leading -> leading.followers().entrySet().stream())
         .filter(
             one ->
-                one.getValue().lag() < MOST_LAG && one.getValue().silentNanos() < STEADY_NANOS / 2)
+                one.getValue().lag() < MAX_LAG && one.getValue().silentNanos() < STEADY_NANOS / 2)
         .map(Map.Entry::getKey)
         .filter(own.configuration()::isVoter);
   }

@@ -78,7 +78,7 @@ final class LocalBatches {
       Job job = jobs.get(i);
       weight += job.weight;
       if (i > from
-          && (weight > Job.MOST_BYTES
+          && (weight > Job.MAX_BYTES
               || Math.abs(job.deadline() - jobs.get(from).deadline()) > SPREAD_NANOS)) {
         parts.add(jobs.subList(from, i));
         from = i;

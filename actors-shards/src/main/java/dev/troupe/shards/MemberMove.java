@@ -33,7 +33,7 @@ final class MemberMove {
 
   private record Status(RaftStatus status) implements Command {}
 
-  private record Look() implements Command {}
+  private record Check() implements Command {}
 
   private final ActorContext<Command> context;
   private final Groups groups;
@@ -54,7 +54,7 @@ final class MemberMove {
   static Behavior<Command> create(Groups groups, MovableMember member, String group, long term) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(new Look(), groups.setup.settings().checkInterval());
+          timers.startTimerWithFixedDelay(new Check(), groups.setup.settings().checkInterval());
           return Behaviors.setup(
               context -> new MemberMove(context, groups, member, group, term).taking());
         });
@@ -76,7 +76,7 @@ final class MemberMove {
                 told.reply().equals(new GroupAdmin.Done(Configuration.of(voters)))
                     ? settling(order)
                     : Behaviors.stopped())
-        .onMessage(Look.class, look -> isOver(order) ? Behaviors.stopped() : Behaviors.same())
+        .onMessage(Check.class, check -> isOver(order) ? Behaviors.stopped() : Behaviors.same())
         .build();
   }
 
@@ -89,7 +89,7 @@ final class MemberMove {
     member.status(context.messageAdapter(RaftStatus.class, Status::new));
     return Behaviors.receive(Command.class)
         .onMessage(Status.class, own -> recording(order, own.status()))
-        .onMessage(Look.class, look -> isOver(order) ? Behaviors.stopped() : Behaviors.same())
+        .onMessage(Check.class, check -> isOver(order) ? Behaviors.stopped() : Behaviors.same())
         .build();
   }
 
@@ -113,7 +113,7 @@ final class MemberMove {
                 told.answer() instanceof Hosted hosted
                     ? next.apply(hosted.hosting())
                     : Behaviors.stopped())
-        .onMessage(Look.class, look -> Behaviors.same())
+        .onMessage(Check.class, check -> Behaviors.same())
         .build();
   }
 }

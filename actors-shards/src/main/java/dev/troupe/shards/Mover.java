@@ -42,7 +42,7 @@ final class Mover {
 
   private record Answered(ShardMessage answer) implements Command {}
 
-  private record Look() implements Command {}
+  private record Check() implements Command {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -186,7 +186,7 @@ final class Mover {
   }
 
   private Behavior<Command> after(Duration pause, Supplier<Behavior<Command>> next) {
-    timers.startSingleTimer(new Look(), pause);
-    return Behaviors.receive(Command.class).onMessage(Look.class, look -> next.get()).build();
+    timers.startSingleTimer(new Check(), pause);
+    return Behaviors.receive(Command.class).onMessage(Check.class, check -> next.get()).build();
   }
 }

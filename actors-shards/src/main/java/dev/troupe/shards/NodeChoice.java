@@ -48,7 +48,7 @@ final class NodeChoice {
   }
 
   /** The load of the fullest node. */
-  int mostShards() {
+  int maxShards() {
     return loads.values().stream().reduce(1, Math::max);
   }
 

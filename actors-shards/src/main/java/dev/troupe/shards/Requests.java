@@ -13,9 +13,9 @@ import java.util.Map;
 /** Makes operations of calls. A call has only its session's number, so the names are kept here. */
 final class Requests {
   /** Above the numbers of a plain store's sessions, and exact as a double. */
-  private static final long LEAST_ID = 1L << 48;
+  private static final long MIN_ID = 1L << 48;
 
-  private static final long MOST_ID = 1L << 53;
+  private static final long MAX_ID = 1L << 53;
   private static final RowKey UNKNOWN = new RowKey(true, new byte[0]);
 
   private final ShardSetup setup;
@@ -41,7 +41,7 @@ final class Requests {
     boolean resumeOnly = payload.length == 0 || payload[0] == 1;
     RowKey name =
         new RowKey(true, Arrays.copyOfRange(payload, Math.min(1, payload.length), payload.length));
-    long id = resumeOnly ? Call.NO_SESSION : setup.random().nextLong(LEAST_ID, MOST_ID);
+    long id = resumeOnly ? Call.NO_SESSION : setup.random().nextLong(MIN_ID, MAX_ID);
     return new Operation(new byte[0], new InSession(name, id, 0, 0, sessionMillis()));
   }
 

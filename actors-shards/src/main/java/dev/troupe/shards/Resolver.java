@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 final class Resolver extends AbstractBehavior<Resolver.Command> {
   sealed interface Command {}
 
-  private record Look() implements Command {}
+  private record Check() implements Command {}
 
   private record Answered(Runnable reaction) implements Command {}
 
@@ -42,7 +42,7 @@ final class Resolver extends AbstractBehavior<Resolver.Command> {
   static Behavior<Command> create(Groups groups) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(new Look(), groups.setup.settings().checkInterval());
+          timers.startTimerWithFixedDelay(new Check(), groups.setup.settings().checkInterval());
           return Behaviors.setup(context -> new Resolver(context, groups));
         });
   }
@@ -50,12 +50,12 @@ final class Resolver extends AbstractBehavior<Resolver.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Look.class, look -> onLook())
+        .onMessage(Check.class, check -> onCheck())
         .onMessage(Answered.class, this::onAnswered)
         .build();
   }
 
-  private Behavior<Command> onLook() {
+  private Behavior<Command> onCheck() {
     for (String group : groups.started()) {
       if (!group.equals(Shards.CONTROLLER) && groups.leads(group) && listing.add(group)) {
         calls.ask(

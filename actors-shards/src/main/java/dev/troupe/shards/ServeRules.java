@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** What a group does by itself, without a transaction. */
 final class ServeRules {
-  private static final int MOST_ROW_BYTES = 32 << 20;
+  private static final int MAX_ROW_BYTES = 32 << 20;
 
   private ServeRules() {}
 
@@ -74,16 +74,16 @@ final class ServeRules {
   static ShardMessage readRows(GroupState state, Scope scope, long now) {
     return state
         .refusal(scope.keys(), LockQueue.shardsOf(scope))
-        .orElseGet(() -> rows(state, scope, MOST_ROW_BYTES, now));
+        .orElseGet(() -> rows(state, scope, MAX_ROW_BYTES, now));
   }
 
-  static ShardMessage rows(GroupState state, Scope scope, int room, long now) {
+  static ShardMessage rows(GroupState state, Scope scope, int space, long now) {
     List<Row> rows = state.rows.read(scope);
     if (rows.subList(0, scope.values().size()).stream()
         .anyMatch(row -> row.row().collection() != null)) {
       return new HoldsCollections();
     }
-    return GroupRows.bytesOf(rows) > room ? new TooLarge() : new Rows(rows, now);
+    return GroupRows.bytesOf(rows) > space ? new TooLarge() : new Rows(rows, now);
   }
 
   /** Any thread may get the answer. */

@@ -123,8 +123,8 @@ final class ShardController implements StateMachine {
   }
 
   private ShardMessage ifNamed(List<String> groups, Supplier<ShardMessage> change) {
-    int most = hosting.spread() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
-    return BalanceRules.objection(groups, most).<ShardMessage>map(Rejected::new).orElseGet(change);
+    int max = hosting.spread() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
+    return BalanceRules.objection(groups, max).<ShardMessage>map(Rejected::new).orElseGet(change);
   }
 
   private ShardMessage join(Join join) {

@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.kv.KvRow;
 
-/** The numbers of what stands in logs and snapshots, each for life. */
+/** The numbers of what stands in logs and snapshots, which never change. */
 final class ShardKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -54,7 +54,7 @@ public record ShardSettings(
     return retryInterval.multipliedBy(SLOW_RETRIES);
   }
 
-  int roomForRows() {
+  int spaceForRows() {
     // A row with a long key and a long value may take a byte more than is counted for it.
     return raft.maxCommandBytes() - ENVELOPE - raft.maxCommandBytes() / 256;
   }

@@ -115,15 +115,15 @@ public final class ShardedStore implements GroupClient {
       clientsThread.execute(() -> answer(calls.get(0), Resp.OK));
       return;
     }
-    Optional<String> noRoom = groups.setup.usage().lackOfRoom();
-    if (noRoom.isEmpty()) {
+    Optional<String> noSpace = groups.setup.usage().lackOfRoom();
+    if (noSpace.isEmpty()) {
       route(calls);
       return;
     }
     List<Call> taken = new ArrayList<>();
     for (Call call : calls) {
       if (GrowthRules.isRefused(call)) {
-        clientsThread.execute(() -> answer(call, GrowthRules.reply(noRoom.get())));
+        clientsThread.execute(() -> answer(call, GrowthRules.reply(noSpace.get())));
       } else {
         taken.add(call);
       }

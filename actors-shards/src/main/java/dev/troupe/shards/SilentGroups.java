@@ -35,7 +35,7 @@ final class SilentGroups {
         });
   }
 
-  /** If so, the group is asked for a sign of life. */
+  /** If so, the group is asked for a heartbeat. */
   boolean isSilent(String group) {
     Long since = owesSince.get(group);
     boolean silent = since != null && calls.isLongAgo(since);

@@ -66,7 +66,7 @@ final class StoreForwarding implements StorePart {
     StoreForwarding part = new StoreForwarding(node, host, usage, own);
     own.startHost(part.store.known(), () -> part.voters);
     StoreReport.serve(node.system(), part::report);
-    var polling = part.raft.followStatus(part::look);
+    var polling = part.raft.followStatus(part::check);
     node.atStop(polling::cancel);
     Directory directory = node.directory();
     Behavior<Command> follower =
@@ -112,7 +112,7 @@ final class StoreForwarding implements StorePart {
   }
 
   @Override
-  public void look(List<RaftStatus> all) {
+  public void check(List<RaftStatus> all) {
     List<String> groups = store.groups();
     loadingHere = StorePart.loading(all.stream().filter(it -> groups.contains(it.group())));
   }

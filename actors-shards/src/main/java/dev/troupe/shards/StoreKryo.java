@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.kv.KvUsage;
 
-/** The numbers of what the store's nodes tell each other beside Raft, each for life. */
+/** The numbers of what the store's nodes tell each other beside Raft, which never change. */
 final class StoreKryo implements KryoModule {
   @Override
   public int firstId() {
@@ -23,8 +23,8 @@ final class StoreKryo implements KryoModule {
     table.add(697, StoreReport.Serving.class);
     table.add(698, KvUsage.Figures.class);
     table.continueIn(70_880, 70_899);
-    table.add(70_880, ClusterCensus.Ask.class);
-    table.add(70_881, ClusterCensus.Counts.class);
+    table.add(70_880, SubscriberCount.Ask.class);
+    table.add(70_881, SubscriberCount.Counts.class);
     table.add(70_890, SentinelPeers.Ask.class);
     table.add(70_891, SentinelPeers.Listening.class);
   }

@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A voter's part of the store: a member of the first group, of the controller, and of others. */
 final class StoreMembers implements StorePart {
-  private static final Duration FIRST_LOOK_LIMIT = Duration.ofSeconds(5);
+  private static final Duration FIRST_CHECK_LIMIT = Duration.ofSeconds(5);
 
   private final ClusterNode node;
   private final StoreHost host;
@@ -58,10 +58,10 @@ final class StoreMembers implements StorePart {
     StoreMembers part = new StoreMembers(node, host, usage, quick);
     ActorSystem<?> system = node.system();
     // At once, as the feed of statuses begins only after its interval.
-    Raft.get(system).status(FIRST_LOOK_LIMIT).thenAccept(part::look);
+    Raft.get(system).status(FIRST_CHECK_LIMIT).thenAccept(part::check);
     StoreReport.serve(system, part::report);
     part.own.startHost(part.store.known(), part::votersToTell);
-    var polling = Raft.get(system).followStatus(part::look);
+    var polling = Raft.get(system).followStatus(part::check);
     node.atStop(polling::cancel);
     return part;
   }
@@ -80,7 +80,7 @@ final class StoreMembers implements StorePart {
   }
 
   @Override
-  public void look(List<RaftStatus> all) {
+  public void check(List<RaftStatus> all) {
     List<String> groups = store.groups();
     List<RaftStatus> here = all.stream().filter(it -> groups.contains(it.group())).toList();
     RaftStatus first = first(here);

@@ -6,7 +6,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.PortBinding;
-import dev.troupe.cluster.QuorumRoom;
+import dev.troupe.cluster.QuorumSpace;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupClient;
@@ -56,7 +56,7 @@ public final class StoreNode implements Extension {
   private static final NodeExtensionId<StoreNode> ID =
       new NodeExtensionId<>(system -> configured(ClusterNode.get(system)));
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(50);
 
   /**
    * For answers that are under way when the node is told to stop. Longer than an election: client
@@ -84,17 +84,17 @@ public final class StoreNode implements Extension {
       part = StoreForwarding.start(node, host, usage, quick);
     }
     usage.followLoading(part::loading);
-    ClusterCensus.serve(
+    SubscriberCount.serve(
         node.system(),
         question ->
             Optional.ofNullable(port.get())
                 .map(open -> open.countSubscribers(question))
                 .orElse(Map.of()));
     SentinelPeers.serve(node, () -> Optional.ofNullable(port.get()));
-    QuorumRoom room = new QuorumRoom(node, ROLE, this::groups, QuorumRoom::minority);
-    room.report(
+    QuorumSpace space = new QuorumSpace(node, ROLE, this::groups, QuorumSpace::minority);
+    space.report(
         DiskBudget.of(node.system()).forLogged(ROLE, () -> usage.figures(0).bytes()), any -> true);
-    usage.limitGrowth(room::refusal);
+    usage.limitGrowth(space::refusal);
   }
 
   /** The voters, and each group of a spread store. */
@@ -133,7 +133,7 @@ public final class StoreNode implements Extension {
     StoreNode store = new StoreNode(node, new ClusterHost(node));
     node.holdsData(ROLE, new GroupHandover(store));
     if (!node.settings().isVoter()) {
-      node.announce(ClusterCensus.ROLE);
+      node.announce(SubscriberCount.ROLE);
     }
     if (store.config.getBoolean("troupe.cluster.redis.listen")) {
       store.listen(store.client(), connection -> {});
@@ -187,7 +187,7 @@ public final class StoreNode implements Extension {
       }
       throw e;
     }
-    port.get().countWith(new ClusterCensus(node));
+    port.get().countWith(new SubscriberCount(node));
     node.atStop(this::closePort);
     return port.get();
   }
@@ -296,20 +296,20 @@ public final class StoreNode implements Extension {
    */
   public CompletionStage<StoreNode> whenReady(Duration limit) {
     CompletableFuture<StoreNode> ready = new CompletableFuture<>();
-    lookUntil(ready, System.nanoTime(), limit);
+    checkUntil(ready, System.nanoTime(), limit);
     return ready;
   }
 
   /** Not by the ActorSystem's scheduler, whose end would leave the caller waiting. */
-  private void lookUntil(CompletableFuture<StoreNode> ready, long since, Duration limit) {
+  private void checkUntil(CompletableFuture<StoreNode> ready, long since, Duration limit) {
     Optional<String> problem = problem();
     if (problem.isEmpty()) {
       ready.complete(this);
     } else if (Duration.ofNanos(System.nanoTime() - since).compareTo(limit) >= 0) {
       ready.completeExceptionally(new TimeoutException("the store is not ready: " + problem.get()));
     } else {
-      CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
-          .execute(() -> lookUntil(ready, since, limit));
+      CompletableFuture.delayedExecutor(CHECK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(() -> checkUntil(ready, since, limit));
     }
   }
 
@@ -321,7 +321,7 @@ public final class StoreNode implements Extension {
   /** Brings {@link #problem} up to date with a {@link Raft#status} that the caller has at hand. */
   @InternalApi
   public void look(List<RaftStatus> members) {
-    part.look(members);
+    part.check(members);
   }
 
   /** The actors below {@code /system} without which this node serves nobody. */

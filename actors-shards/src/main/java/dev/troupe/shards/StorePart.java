@@ -39,11 +39,11 @@ sealed interface StorePart permits StoreMembers, StoreForwarding {
   /** The name of its own actor below {@code /system}. */
   String actor();
 
-  /** This node's member of the first group, as it stood at the last look. */
+  /** This node's member of the first group, as it stood at the last check. */
   default Optional<RaftStatus> member() {
     return Optional.empty();
   }
 
   /** Takes the status of all this node's members. */
-  default void look(List<RaftStatus> all) {}
+  default void check(List<RaftStatus> all) {}
 }

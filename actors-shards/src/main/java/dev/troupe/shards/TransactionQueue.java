@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class TransactionQueue {
   /** Keeps the groups' queues of locks short. */
-  private static final int MOST_UNDER_WAY = 32;
+  private static final int MAX_UNDER_WAY = 32;
 
   /** Its jobs need different groups, so one may wait for a group that it does not need. */
   final boolean mixed;
@@ -76,7 +76,7 @@ final class TransactionQueue {
    * jobs shares the next one only with those that want the same keys.
    */
   private List<Job> nextBatch(boolean ofAborted) {
-    if (underWay.size() == MOST_UNDER_WAY
+    if (underWay.size() == MAX_UNDER_WAY
         || (ofAborted && waiting.stream().allMatch(job -> job.aborts == 0))) {
       return List.of();
     }
@@ -92,7 +92,7 @@ final class TransactionQueue {
           ofAborted ? (batch.isEmpty() ? job.aborts > 0 : overlap(own, keys)) : job.aborts == 0;
       boolean fits =
           batch.isEmpty()
-              || !(job.alone || batch.get(0).alone || weight + job.weight > Job.MOST_BYTES);
+              || !(job.alone || batch.get(0).alone || weight + job.weight > Job.MAX_BYTES);
       if (overlap(taken, keys)) {
         taken.addAll(keys); // so that later jobs do not pass it for ever
         left.add(job);
@@ -127,7 +127,7 @@ final class TransactionQueue {
     if (transaction == latest) {
       boolean full =
           !waiting.isEmpty()
-              && waiting.stream().mapToLong(job -> job.weight).sum() > Job.MOST_BYTES / 2;
+              && waiting.stream().mapToLong(job -> job.weight).sum() > Job.MAX_BYTES / 2;
       enough = outcome instanceof Executed && !full ? waiting.size() + batch.size() : 0;
     }
     all.onEnd.accept(batch, outcome);

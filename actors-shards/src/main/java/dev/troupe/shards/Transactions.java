@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  */
 final class Transactions {
   /** Four groups have 15 combinations. Beyond that, batches would be too small. */
-  private static final int MOST_QUEUES = 16;
+  private static final int MAX_QUEUES = 16;
 
   /** In place of the groups, for the queue that takes all further jobs. */
   private static final Set<String> ANY = Set.of();
@@ -56,9 +56,9 @@ final class Transactions {
     if (isAnySilent(groups)) {
       return false;
     }
-    boolean hasRoom = queues.size() < MOST_QUEUES || queues.containsKey(groups);
+    boolean hasSpace = queues.size() < MAX_QUEUES || queues.containsKey(groups);
     queues
-        .computeIfAbsent(hasRoom ? groups : ANY, any -> new TransactionQueue(this, !hasRoom))
+        .computeIfAbsent(hasSpace ? groups : ANY, any -> new TransactionQueue(this, !hasSpace))
         .add(job);
     return true;
   }

@@ -35,17 +35,17 @@ final class TwoPhaseCommit {
   /** A leader may answer at once, and a holder needs a few rounds of Raft. */
   private static final int ASKED_AT_ONCE = 32;
 
-  /** A transaction that is slower than the groups' patience would be aborted again and again. */
-  private static final int MOST_DOUBLINGS = 4;
+  /** A transaction that is slower than the groups' timeout would be aborted again and again. */
+  private static final int MAX_DOUBLINGS = 4;
 
   /** Of the rows of all participants. With a reply they must stay below the codec's 64 MiB. */
-  private static final int LARGE_ROOM = 24 << 20;
+  private static final int LARGE_SPACE = 24 << 20;
 
   private final Transactions all;
   private final TransactionQueue queue;
   private final GroupCalls calls;
   private final TransactionId id;
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final List<Job> batch;
   private final Map<RowKey, Boolean> keys = new LinkedHashMap<>();
   private final NavigableMap<String, Scope> scopes;
@@ -90,11 +90,11 @@ final class TwoPhaseCommit {
       scopes.replaceAll((group, scope) -> delegation.narrow(scope));
     }
     isBackup = batch.get(0).op() == KvOp.BACKUP;
-    long forSize = 1 + batch.get(0).weight / (2L * Job.MOST_BYTES);
-    patienceMillis =
+    long forSize = 1 + batch.get(0).weight / (2L * Job.MAX_BYTES);
+    timeoutMillis =
         forSize
             * (calls.groups().setup.settings().resolveAfter().toMillis()
-                << Math.min(aborts, MOST_DOUBLINGS));
+                << Math.min(aborts, MAX_DOUBLINGS));
   }
 
   private List<Operation> operations() {
@@ -149,7 +149,7 @@ final class TwoPhaseCommit {
     ShardMessage request =
         delegation == null ? prepare(group) : new Trial(prepare(group), delegation.trials(group));
     Consumer<ShardMessage> then = answer -> onVote.accept(voteIn(group, answer));
-    long overdue = calls.now() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    long overdue = calls.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     if (!queue.mixed || batch.size() == 1 || overdue - deadline >= 0) {
       ask(group, request, then);
       return;
@@ -196,17 +196,17 @@ final class TwoPhaseCommit {
 
   private Prepare prepare(String group) {
     asked.add(group);
-    return new Prepare(id, coordinator, scopes.get(group), patienceMillis, room());
+    return new Prepare(id, coordinator, scopes.get(group), timeoutMillis, space());
   }
 
   /** Jobs that can be divided are, before large values travel for them. */
-  private int room() {
-    int usual = calls.groups().setup.settings().roomForRows();
+  private int space() {
+    int usual = calls.groups().setup.settings().spaceForRows();
     Job job = batch.get(0);
     boolean indivisible =
         batch.size() == 1 && job.operations.size() == 1 && (job.alone || job.weight > usual);
     return indivisible && job.first.call().mayBeLarge()
-        ? Math.max(usual, LARGE_ROOM / Math.max(1, scopes.size() - 1))
+        ? Math.max(usual, LARGE_SPACE / Math.max(1, scopes.size() - 1))
         : usual;
   }
 

@@ -55,7 +55,7 @@ final class VoterReports {
     return all().flatMap(report -> report.members().members().values().stream());
   }
 
-  /** Of the member with the least room, while every member holds all keys. */
+  /** Of the member with the least space, while every member holds all keys. */
   Optional<KvUsage.Figures> usage() {
     return leader(Shards.FIRST_GROUP)
         .flatMap(

@@ -172,7 +172,9 @@ final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
   private void tellIfBehind(Heartbeat node, Table table) {
     if (node.version() < table.version()) {
       host.send(
-          node.node(), Hypervisor.NAME, new Records(node.life(), table.version(), table.guests()));
+          node.node(),
+          Hypervisor.NAME,
+          new Records(node.incarnation(), table.version(), table.guests()));
     }
   }
 

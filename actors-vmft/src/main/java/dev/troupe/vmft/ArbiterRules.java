@@ -68,7 +68,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
       // This backup only compiles, beside the primary; the primary's first claim drops it.
       return otherNode(guest)
           .filter(node -> guest.spec().hasBackup() && pair.backup().isEmpty())
-          .map(node -> guest.withBackup(node.node(), node.life()));
+          .map(node -> guest.withBackup(node.node(), node.incarnation()));
     }
     if (guest.copies().stream().allMatch(copy -> nodes.isGone(guest, copy))) {
       return Optional.of(guest.in(Phase.LOST, "all copies were lost"));
@@ -83,7 +83,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
         ? pair.moveTo()
             .map(nodes::up)
             .orElseGet(() -> otherNode(guest))
-            .map(node -> guest.withBackup(node.node(), node.life()))
+            .map(node -> guest.withBackup(node.node(), node.incarnation()))
         : Optional.empty();
   }
 
@@ -121,7 +121,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
   private Optional<Guest> boot(Guest guest, String caller) {
     return nodes.up().stream()
         .min(fitness(guest).thenComparing(node -> !node.node().equals(caller)))
-        .map(node -> guest.bootedOn(node.node(), node.life(), true));
+        .map(node -> guest.bootedOn(node.node(), node.incarnation(), true));
   }
 
   /** From the newest checkpoint of a node that is up. The status tells of the loss. */
@@ -130,7 +130,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
         .map(
             held ->
                 guest
-                    .bootedOn(held.holder().node(), held.holder().life(), false)
+                    .bootedOn(held.holder().node(), held.holder().incarnation(), false)
                     .in(Phase.RUNNING, "went back to " + held.describe()));
   }
 

@@ -102,7 +102,7 @@ final class Backup extends CopyState {
 
   @Override
   Behavior<Input> onTick() {
-    if (copy.guest.hasServed() && ++silentTicks > host.settings().patience()) {
+    if (copy.guest.hasServed() && ++silentTicks > host.settings().timeout()) {
       LOG.warn("The primary of guest {} on {} is silent", copy.guest.name(), primary.node());
       return state == State.REPLAYING ? claim(true) : halted("its copy is not whole");
     }

@@ -10,9 +10,9 @@ import java.util.List;
 
 /**
  * Holds the guests' files to the node's disk budget. The checkpoint of a stop saves what clients
- * were promised, so it has room of its own.
+ * were promised, so it has space of its own.
  */
-record BudgetedFolder(Folder folder, DiskAccount account, StopRoom room) implements Folder {
+record BudgetedFolder(Folder folder, DiskAccount account, ReservedSpace room) implements Folder {
 
   @Override
   public Draft draft(String name) throws IOException {

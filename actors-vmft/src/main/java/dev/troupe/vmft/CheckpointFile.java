@@ -23,7 +23,7 @@ final class CheckpointFile {
 
   private static final int MAGIC = 0x564d_4331; // "VMC1"
   private static final int TIME_MAGIC = 0x5449_4d45; // "TIME"
-  private static final int MOST_ENTRY_BYTES = 2 * Machine.PAGE_BYTES;
+  private static final int MAX_ENTRY_BYTES = 2 * Machine.PAGE_BYTES;
   private static final int PIECES_AT_ONCE = 4;
 
   private final DataOutputStream out;
@@ -86,7 +86,7 @@ final class CheckpointFile {
     Entry entry;
     do {
       int crc = in.readInt();
-      byte[] bytes = in.readNBytes(Math.max(0, Math.min(in.readInt(), MOST_ENTRY_BYTES)));
+      byte[] bytes = in.readNBytes(Math.max(0, Math.min(in.readInt(), MAX_ENTRY_BYTES)));
       if (bytes.length == 0 || Hashes.crc32c(bytes, 0, bytes.length) != crc) {
         throw new Divergence("a checksum differs");
       }

@@ -34,9 +34,9 @@ final class Checkpoints {
    *
    * @param isSuspended it is the copy's present state; else the copy has gone on since
    */
-  record Checkpoint(long guest, long epoch, long life, long since, boolean isSuspended) {
+  record Checkpoint(long guest, long epoch, long incarnation, long since, boolean isSuspended) {
     static Checkpoint of(long guest, long epoch, CopyId copy) {
-      return new Checkpoint(guest, epoch, copy.life(), copy.since(), true);
+      return new Checkpoint(guest, epoch, copy.incarnation(), copy.since(), true);
     }
 
     /** It belongs to no copy, and sorts before that of an orderly stop in its epoch. */
@@ -46,11 +46,11 @@ final class Checkpoints {
 
     String file() {
       return "%s-%s-%s-%s.%s"
-          .formatted(guest, epoch, life, since, isSuspended ? "suspended" : "resumed");
+          .formatted(guest, epoch, incarnation, since, isSuspended ? "suspended" : "resumed");
     }
 
     Checkpoint resumed() {
-      return new Checkpoint(guest, epoch, life, since, false);
+      return new Checkpoint(guest, epoch, incarnation, since, false);
     }
   }
 

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 final class Client extends AbstractBehavior<Client.Input> {
   static final String NAME = "vm-client";
   private static final int REPEAT_TICKS = 2;
-  private static final int MOST_CALLS = 1024;
+  private static final int MAX_CALLS = 1024;
 
   interface Input {}
 
@@ -74,8 +74,8 @@ final class Client extends AbstractBehavior<Client.Input> {
   }
 
   private Behavior<Input> onCall(Call call) {
-    if (calls.size() >= MOST_CALLS) {
-      fail(call, Reason.REFUSED, MOST_CALLS + " calls are waiting on this node");
+    if (calls.size() >= MAX_CALLS) {
+      fail(call, Reason.REFUSED, MAX_CALLS + " calls are waiting on this node");
     } else {
       calls.add(
           call.order().id(),

@@ -207,7 +207,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   }
 
   private Behavior<Input> onTick() {
-    if (link.tick() > host.settings().patience() && state == State.CONNECTED) {
+    if (link.tick() > host.settings().timeout() && state == State.CONNECTED) {
       state = State.SWITCHING;
     }
     sendHeartbeat();

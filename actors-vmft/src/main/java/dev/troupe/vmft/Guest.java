@@ -34,10 +34,10 @@ record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
   /**
    * One copy, for as long as its state lasts, in memory or in a checkpoint.
    *
-   * @param life that of the node which alone may create the copy
+   * @param incarnation that of the node which alone may create the copy
    * @param since the epoch in which it was chosen
    */
-  record CopyId(String node, long life, long since) implements KryoMessage {}
+  record CopyId(String node, long incarnation, long since) implements KryoMessage {}
 
   /**
    * The copies. An epoch has one primary and at most one backup.
@@ -107,9 +107,9 @@ record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
   }
 
   /** The next epoch, with a new primary that begins with an empty memory or from a checkpoint. */
-  Guest bootedOn(String node, long life, boolean isEmpty) {
+  Guest bootedOn(String node, long incarnation, boolean isEmpty) {
     long next = pair.epoch + 1;
-    CopyId first = new CopyId(node, life, next);
+    CopyId first = new CopyId(node, incarnation, next);
     return new Guest(
         id,
         spec,
@@ -119,8 +119,8 @@ record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
             next, first, Optional.empty(), Optional.empty(), pair.takeovers, pair.divergences));
   }
 
-  Guest withBackup(String node, long life) {
-    Optional<CopyId> backup = Optional.of(new CopyId(node, life, pair.epoch));
+  Guest withBackup(String node, long incarnation) {
+    Optional<CopyId> backup = Optional.of(new CopyId(node, incarnation, pair.epoch));
     return with(
         new Pair(pair.epoch, pair.primary, backup, pair.moveTo, pair.takeovers, pair.divergences));
   }

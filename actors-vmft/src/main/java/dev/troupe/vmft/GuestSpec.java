@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record GuestSpec(
     String name, int port, List<String> arguments, List<String> environment, boolean hasBackup)
     implements KryoMessage {
-  private static final int MOST_CHARACTERS = 8192;
+  private static final int MAX_CHARACTERS = 8192;
 
   /**
    * Checks the values.
@@ -40,8 +40,8 @@ public record GuestSpec(
         texts.stream().noneMatch(text -> text.contains("\0")),
         "arguments and environment cannot contain the character NUL");
     require(
-        texts.stream().mapToLong(text -> text.length() + 1L).sum() <= MOST_CHARACTERS,
-        "arguments and environment may have " + MOST_CHARACTERS + " characters together");
+        texts.stream().mapToLong(text -> text.length() + 1L).sum() <= MAX_CHARACTERS,
+        "arguments and environment may have " + MAX_CHARACTERS + " characters together");
   }
 
   private static void require(boolean holds, String rule) {

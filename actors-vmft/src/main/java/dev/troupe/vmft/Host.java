@@ -14,13 +14,13 @@ import java.util.random.RandomGenerator;
 /**
  * What the participants on one node share, and all that they know of the outside.
  *
- * @param life drawn at each start of the node
+ * @param incarnation drawn at each start of the node
  * @param executor for machines, compilers and files, none of which may hold up an actor
  * @param arbiter the node that has the arbiter, where known
  */
 record Host(
     String node,
-    long life,
+    long incarnation,
     VmSettings settings,
     Network network,
     NodeClock clock,
@@ -32,7 +32,8 @@ record Host(
 
   /** For one run of the arbiter, whose network is fenced. */
   Host on(Network other) {
-    return new Host(node, life, settings, other, clock, alarm, random, executor, isKnown, arbiter);
+    return new Host(
+        node, incarnation, settings, other, clock, alarm, random, executor, isKnown, arbiter);
   }
 
   void send(String to, String actor, VmMessage message) {

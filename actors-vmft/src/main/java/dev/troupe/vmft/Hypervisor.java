@@ -115,9 +115,9 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
         .build();
   }
 
-  /** Records that were meant for an earlier life may be older than the checkpoints. */
+  /** Records that were meant for an earlier incarnation may be older than the checkpoints. */
   private Behavior<Input> onRecords(Records records) {
-    if (records.life() != host.life() || records.version() <= version || isSilent()) {
+    if (records.incarnation() != host.incarnation() || records.version() <= version || isSilent()) {
       return this;
     }
     version = records.version();
@@ -171,7 +171,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
       return;
     }
     CopyId id = named.get();
-    boolean isNew = id.life() == host.life() && id.since() > slot.lastCreated;
+    boolean isNew = id.incarnation() == host.incarnation() && id.since() > slot.lastCreated;
     boolean isSuspended = means.checkpoints().suspended(guest.id(), id).isPresent();
     slot.lastCreated = Math.max(slot.lastCreated, id.since());
     Stage stage = isSuspended ? Stage.SUSPENDED : Stage.GONE;
@@ -266,7 +266,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     host.sendToArbiter(
         new Heartbeat(
             host.node(),
-            host.life(),
+            host.incarnation(),
             version,
             host.settings().portOffset(),
             reports,

@@ -62,8 +62,8 @@ final class LogChannel {
     buffer.tick();
     flush();
     send(0, List.of());
-    long patience = copy.host.settings().patience() * (stage == Stage.STARTING ? COMPILING : 1);
-    return Math.max(++silentTicks, buffer.stalledTicks()) <= patience;
+    long timeout = copy.host.settings().timeout() * (stage == Stage.STARTING ? COMPILING : 1);
+    return Math.max(++silentTicks, buffer.stalledTicks()) <= timeout;
   }
 
   private void flush() {

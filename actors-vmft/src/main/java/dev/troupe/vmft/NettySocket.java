@@ -57,7 +57,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
     if (!isClosing) {
       uncredited += bytes.readableBytes();
-      readIfRoom();
+      readIfSpace();
       tell(Packet.data(number, ByteBufUtil.getBytes(bytes)));
     }
   }
@@ -91,7 +91,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     gateway.accept(new Gateway.FromClient(packet));
   }
 
-  private void readIfRoom() {
+  private void readIfSpace() {
     channel.config().setAutoRead(isClosing || (!isHeld && uncredited < Packet.WINDOW));
   }
 
@@ -100,7 +100,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
     loop.execute(
         () -> {
           isHeld = now;
-          readIfRoom();
+          readIfSpace();
         });
   }
 
@@ -117,7 +117,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       }
       case CREDIT -> {
         uncredited -= packet.count();
-        readIfRoom();
+        readIfSpace();
       }
       case FINISH -> lastWrite.addListener(done -> finish(done.isSuccess()));
       case CLOSE -> closeAfterOutput();
@@ -133,7 +133,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
 
   private void closeAfterOutput() {
     isClosing = true;
-    readIfRoom();
+    readIfSpace();
     lastWrite.addListener(done -> close(done.isSuccess()));
     if (!lastWrite.isDone()) {
       Future<?> limit =
@@ -166,7 +166,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       }
     }
     taken += bytes;
-    if (taken >= Packet.LEAST_CREDIT) {
+    if (taken >= Packet.MIN_CREDIT) {
       tell(Packet.credit(number, taken));
       taken = 0;
     }

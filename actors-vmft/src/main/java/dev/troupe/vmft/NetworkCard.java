@@ -147,9 +147,9 @@ final class NetworkCard {
   List<Traffic> finishStep(Machine machine) {
     for (Session session : byIndex.values()) {
       for (Map.Entry<Long, Integer> open : session.uncredited.entrySet()) {
-        if (open.getValue() >= Packet.LEAST_CREDIT) {
+        if (open.getValue() >= Packet.MIN_CREDIT) {
           int read = open.getValue() - machine.unread(session.inMachine(open.getKey()));
-          if (read >= Packet.LEAST_CREDIT) {
+          if (read >= Packet.MIN_CREDIT) {
             emit(session, Packet.credit(open.getKey(), read));
             open.setValue(open.getValue() - read);
           }

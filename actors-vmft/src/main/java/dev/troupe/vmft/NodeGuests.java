@@ -120,11 +120,11 @@ final class NodeGuests implements Guests {
       return CompletableFuture.failedFuture(
           new VmException(Reason.REFUSED, "this node runs no guests"));
     }
-    int most = host.settings().maxProgramBytes();
-    if (program.length > most) {
+    int max = host.settings().maxProgramBytes();
+    if (program.length > max) {
       String why = "the program has %s bytes, and troupe.vm.max-program-bytes is %s";
       return CompletableFuture.failedFuture(
-          new VmException(Reason.BAD_PROGRAM, why.formatted(program.length, most)));
+          new VmException(Reason.BAD_PROGRAM, why.formatted(program.length, max)));
     }
     CompletableFuture<String> stored = opened();
     hosting.orElseThrow().library().tell(new Library.Store(program.clone(), stored));

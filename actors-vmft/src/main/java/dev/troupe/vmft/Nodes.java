@@ -23,13 +23,13 @@ final class Nodes {
 
   private final SortedMap<String, Heard> heard = new TreeMap<>();
   private final Map<Long, Trouble> troubles = new HashMap<>();
-  private final long patience;
+  private final long timeout;
   private final Predicate<String> isSuspected;
   private long ticks;
 
   /** With the verdict of the cluster's failure detector. */
   Nodes(VmSettings settings, Predicate<String> isSuspected) {
-    this.patience = settings.patience();
+    this.timeout = settings.timeout();
     this.isSuspected = isSuspected;
   }
 
@@ -41,22 +41,22 @@ final class Nodes {
   }
 
   private Trouble calmed(Trouble old) {
-    return ticks - old.tick() > 2 * patience ? null : old;
+    return ticks - old.tick() > 2 * timeout ? null : old;
   }
 
   void tick(Table table) {
     ticks++;
-    heard.values().removeIf(node -> ticks - node.tick() > patience);
+    heard.values().removeIf(node -> ticks - node.tick() > timeout);
     troubles.keySet().removeIf(guest -> table.guest(guest).isEmpty());
   }
 
   /** Whether the nodes that are up have had the time to report to this run of the arbiter. */
   boolean hasHeardAll() {
-    return ticks >= Math.min(patience, 6);
+    return ticks >= Math.min(timeout, 6);
   }
 
   boolean isSilent(String node) {
-    return ticks > patience && !heard.containsKey(node);
+    return ticks > timeout && !heard.containsKey(node);
   }
 
   List<Heartbeat> up() {
@@ -87,7 +87,7 @@ final class Nodes {
   boolean mayTryBackup(Guest guest) {
     Trouble trouble = troubles.get(guest.id());
     return trouble == null
-        || ticks - trouble.tick() >= Math.min(trouble.failures(), LONGEST_WAIT) * patience / 4;
+        || ticks - trouble.tick() >= Math.min(trouble.failures(), LONGEST_WAIT) * timeout / 4;
   }
 
   boolean isDoubtful(Guest guest, String node) {

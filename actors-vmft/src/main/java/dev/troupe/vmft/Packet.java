@@ -13,7 +13,7 @@ record Packet(Kind kind, long connection, int count, byte[] bytes) implements Kr
   static final int WINDOW = 32 << 10;
 
   /** Smaller credits are not worth a packet. */
-  static final int LEAST_CREDIT = 8 << 10;
+  static final int MIN_CREDIT = 8 << 10;
 
   private static final int HEADER = 16;
   private static final byte[] NOTHING = {};

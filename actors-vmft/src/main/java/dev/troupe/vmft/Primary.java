@@ -313,7 +313,7 @@ final class Primary extends CopyState {
 
   /** The last output gets a moment to reach the gateways, which then close their ports. */
   private void reportEnd(Vm.End end) {
-    if (gateways.isAllConfirmed() || ++endedTicks > 2 * settings.patience()) {
+    if (gateways.isAllConfirmed() || ++endedTicks > 2 * settings.timeout()) {
       host.sendToArbiter(
           new Ended(copy.guest.id(), copy.id, copy.epoch, end.phase(), end.reason()));
     }

@@ -13,10 +13,10 @@ final class StateTransfer {
   private static final int PAGES_AT_ONCE = 16;
   private static final int SCANNED_AT_ONCE = 256;
   private static final int FEW_PAGES = 32;
-  private static final int MOST_ROUNDS = 4;
+  private static final int MAX_ROUNDS = 4;
 
   private final Vm vm;
-  private final int mostRounds;
+  private final int maxRounds;
 
   /** Of each page as it was last sent; the machine has no dirty bits. */
   private final List<Long> hashes = new ArrayList<>();
@@ -26,11 +26,11 @@ final class StateTransfer {
   private int rounds;
 
   StateTransfer(Vm vm) {
-    this(vm, MOST_ROUNDS);
+    this(vm, MAX_ROUNDS);
   }
 
-  StateTransfer(Vm vm, int mostRounds) {
-    this.mostRounds = mostRounds;
+  StateTransfer(Vm vm, int maxRounds) {
+    this.maxRounds = maxRounds;
     this.vm = vm;
   }
 
@@ -44,7 +44,7 @@ final class StateTransfer {
     if (next < vm.pages()) {
       return false;
     }
-    boolean isEnough = sentInRound <= FEW_PAGES || ++rounds == mostRounds;
+    boolean isEnough = sentInRound <= FEW_PAGES || ++rounds == maxRounds;
     next = 0;
     sentInRound = 0;
     return isEnough;

@@ -6,7 +6,7 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.vmft.machine.ListenerUse;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of messages, events and stored records, each for life. */
+/** The numbers of messages, events and stored records, which never change. */
 @InternalApi
 public final class VmKryo implements KryoModule {
   static final KryoCodec CODEC = KryoCodec.of(new VmKryo());

@@ -136,7 +136,7 @@ interface VmMessage extends KryoMessage {
       implements KryoMessage, Hypervisor.Input {}
 
   /**
-   * A node's sign of life.
+   * A node's heartbeat.
    *
    * @param version of the records that it has
    * @param gateways by guest
@@ -146,7 +146,7 @@ interface VmMessage extends KryoMessage {
   @Growing
   record Heartbeat(
       String node,
-      long life,
+      long incarnation,
       long version,
       int portOffset,
       List<Report> reports,
@@ -155,8 +155,8 @@ interface VmMessage extends KryoMessage {
       Map<Long, Instant> checkpointTimes)
       implements ToArbiter {}
 
-  /** All guests, for one life of a node. */
-  record Records(long life, long version, List<Guest> guests) implements ToHypervisor {}
+  /** All guests, for one incarnation of a node. */
+  record Records(long incarnation, long version, List<Guest> guests) implements ToHypervisor {}
 
   /**
    * A call of {@link Guests}.

@@ -47,7 +47,7 @@ public final class VmNode implements Extension {
 
   private static final Duration RESIZE_EVERY = Duration.ofMillis(500);
 
-  /** The same on all nodes, so that both copies have room for the same calls. */
+  /** The same on all nodes, so that both copies have space for the same calls. */
   private static final long STACK_BYTES = 32 << 20;
 
   private static final NodeExtensionId<StandBy> STAND_BY = new NodeExtensionId<>(StandBy::of);
@@ -100,7 +100,7 @@ public final class VmNode implements Extension {
 
   private final StandBy standBy;
   private final NodeGuests guests;
-  private final StopRoom room;
+  private final ReservedSpace space;
   private final Checkpoints checkpoints;
 
   private VmNode(ActorSystem<?> system) throws IOException {
@@ -113,10 +113,10 @@ public final class VmNode implements Extension {
     guests = standBy.guests();
     Folder folder = Folder.Real.open(node.folder(ROLE));
     DiskAccount account = DiskBudget.of(system).forData(ROLE, node.folder(ROLE));
-    room = new StopRoom(node.folder(ROLE), account);
+    space = new ReservedSpace(node.folder(ROLE), account);
     checkpoints =
         guests.hostGuests(
-            new BudgetedFolder(folder, account, room),
+            new BudgetedFolder(folder, account, space),
             loader,
             ports,
             () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());
@@ -125,7 +125,7 @@ public final class VmNode implements Extension {
         .scheduleWithFixedDelay(
             RESIZE_EVERY,
             RESIZE_EVERY,
-            () -> room.resize(checkpoints.expectedBytes()),
+            () -> space.resize(checkpoints.expectedBytes()),
             system.dispatchers().lookup(DispatcherSelector.blocking()));
     CoordinatedShutdown.get(system)
         .addTask(
@@ -145,7 +145,7 @@ public final class VmNode implements Extension {
   /** Ends this node's copies. Completes when each is on the disk, or goes on at another node. */
   @InternalApi
   public CompletionStage<Done> writeCheckpoints() {
-    room.beginStop();
+    space.beginStop();
     return guests.leave().thenApply(left -> Done.done());
   }
 
@@ -155,10 +155,10 @@ public final class VmNode implements Extension {
     return checkpoints.unwritten();
   }
 
-  /** Why the disk keeps no room for the checkpoints of a stop. */
+  /** Why the disk keeps no space for the checkpoints of a stop. */
   @InternalApi
-  public Optional<String> lackOfRoom() {
-    return room.problem();
+  public Optional<String> lackOfSpace() {
+    return space.problem();
   }
 
   /**

@@ -78,7 +78,7 @@ public record VmSettings(
   }
 
   /** The ticks after which a silent partner counts as failed. */
-  long patience() {
+  long timeout() {
     return ticks(failureTimeout);
   }
 }

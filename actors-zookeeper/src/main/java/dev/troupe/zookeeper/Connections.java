@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 /** A server's open connections with their watches, and the way of replies to them. */
 final class Connections {
   final Watches watches;
-  final EventBacklog.Room eventRoom;
+  final EventBacklog.Room eventSpace;
   final Traffic traffic = new Traffic();
 
   private final Map<Long, Connection> byNumber = new LinkedHashMap<>();
@@ -28,7 +28,7 @@ final class Connections {
 
   /** {@code flooded} closes a connection for which too many events wait. */
   Connections(ZooKeeperSettings settings, Consumer<Connection> flooded, Logger log) {
-    this.eventRoom = new EventBacklog.Room(settings.maxWatchBytes());
+    this.eventSpace = new EventBacklog.Room(settings.maxWatchBytes());
     this.flooded = flooded;
     this.watches = new Watches(settings.maxWatchBytes());
     this.log = log;

@@ -24,7 +24,7 @@ public enum ErrorCode {
   NO_WATCHER(-121),
   RECONFIG_DISABLED(-123),
   AUTHENTICATION_REQUIRED(-124),
-  /** A hard quota, the room of the tree, or that of the watches. */
+  /** A hard quota, the space of the tree, or that of the watches. */
   QUOTA_EXCEEDED(-125);
 
   private final int code;

@@ -26,7 +26,7 @@ public final class EventBacklog {
   private static final int OBJECT_BYTES = 64;
   private static final int REFERENCE_BYTES = 8;
 
-  private final Room room;
+  private final Room space;
 
   /** What the events would take if no other connection held them. */
   private long alone;
@@ -34,8 +34,8 @@ public final class EventBacklog {
   /** This connection's part of what they take. */
   private long share;
 
-  public EventBacklog(Room room) {
-    this.room = room;
+  public EventBacklog(Room space) {
+    this.space = space;
   }
 
   public void add(Reply reply) {
@@ -62,18 +62,18 @@ public final class EventBacklog {
 
   private void hold(long bytes) {
     if (bytes != share) {
-      room.used.addAndGet(bytes - share);
-      room.holders.addAndGet(Long.signum(bytes) - Long.signum(share));
+      space.used.addAndGet(bytes - share);
+      space.holders.addAndGet(Long.signum(bytes) - Long.signum(share));
       share = bytes;
     }
   }
 
   /**
-   * Whether the connection must end. One with far less than an equal part of the room stays, so
+   * Whether the connection must end. One with far less than an equal part of the space stays, so
    * that it does not pay for those that have filled it.
    */
   public boolean isTooLong() {
     return alone > MAX_BYTES
-        || (room.used.get() > room.limit && 4 * share * room.holders.get() > room.limit);
+        || (space.used.get() > space.limit && 4 * share * space.holders.get() > space.limit);
   }
 }

@@ -77,9 +77,9 @@ final class Feed {
   }
 
   /** Hands over up to so many steps, and wakes the server again if more are left. */
-  void drain(int most, Consumer<Applied> server) {
+  void drain(int max, Consumer<Applied> server) {
     woken.set(false);
-    for (int taken = 0; taken < most; taken++) {
+    for (int taken = 0; taken < max; taken++) {
       Applied step = steps.poll();
       if (step == null) {
         return;

@@ -6,7 +6,7 @@ import org.apache.pekko.annotation.InternalApi;
  * A connection's first message.
  *
  * @param lastZxidSeen the newest state that the client has seen, on any member
- * @param timeoutMillis the session timeout that the client wishes for
+ * @param timeoutMillis the session timeout that the client asks for
  * @param session the one to go on with, or 0 for a new one
  */
 @InternalApi

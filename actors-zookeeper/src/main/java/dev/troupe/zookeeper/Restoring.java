@@ -22,7 +22,7 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
   static final Restoring NOTHING = new Restoring(0, Lifetime.NEVER, TreePVector.empty());
   static final int PIECE_BYTES = 512 << 10;
 
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
   private static final long MAX_ZXID = 1L << 62;
 
   Restoring plus(ZooKeeperEvent.Restored piece, long time) throws IOException {
@@ -31,8 +31,7 @@ record Restoring(long id, long deadline, PVector<byte[]> pieces) {
         piece.number() == 0 || (piece.restore() == id && piece.number() == pieces.size()),
         "another restore has begun, or this one has paused for a minute");
     require((long) piece.number() * PIECE_BYTES <= piece.limits().treeBytes(), tooLarge());
-    return new Restoring(
-        piece.restore(), time + PATIENCE_MILLIS, before.pieces.plus(piece.bytes()));
+    return new Restoring(piece.restore(), time + TIMEOUT_MILLIS, before.pieces.plus(piece.bytes()));
   }
 
   /**

@@ -5,7 +5,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of all that stands in the log or answers a query, each for life. */
+/** The numbers of all that stands in the log or answers a query, which never change. */
 @InternalApi
 public final class ZooKeeperKryo implements KryoModule {
   static final KryoCodec CODEC = KryoCodec.of(new ZooKeeperKryo());

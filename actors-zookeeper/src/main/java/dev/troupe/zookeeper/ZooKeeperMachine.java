@@ -24,7 +24,7 @@ final class ZooKeeperMachine implements StateMachine {
   static final byte[] SESSIONS_QUERY = {1};
 
   /** Ticks also come for TTLs, and in bursts. All sessions are looked at only once in so long. */
-  private static final long LOOK_MILLIS = 100;
+  private static final long CHECK_MILLIS = 100;
 
   private static final byte[] NO_REPLY = {};
 
@@ -229,7 +229,7 @@ final class ZooKeeperMachine implements StateMachine {
     long before = clock.served();
     clock = clock.tickedAt(time);
     long now = clock.served();
-    if (now / LOOK_MILLIS == before / LOOK_MILLIS) {
+    if (now / CHECK_MILLIS == before / CHECK_MILLIS) {
       return;
     }
     for (Session due : sessions.values().stream().filter(s -> s.deadline() <= now).toList()) {

@@ -89,7 +89,7 @@ public final class ZooKeeperMember {
       String self,
       ZooKeeperSettings settings,
       Function<Supplier<StateMachine>, GroupClient> group,
-      BooleanSupplier lacksRoom) {
+      BooleanSupplier lacksSpace) {
     int pieceBytes = settings.hasLongWrites() ? ZooKeeperSettings.ENTRY_BYTES : Integer.MAX_VALUE;
     Feed feed = new Feed();
     GroupClient client = group.apply(() -> new ZooKeeperMachine(feed.forNewMachine()));
@@ -103,7 +103,7 @@ public final class ZooKeeperMember {
             NodeClock.system(),
             new SecureRandom(),
             pieceBytes,
-            lacksRoom));
+            lacksSpace));
   }
 
   @InternalApi

@@ -7,7 +7,7 @@ import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.Once;
-import dev.troupe.cluster.QuorumRoom;
+import dev.troupe.cluster.QuorumSpace;
 import dev.troupe.journal.SyncTimes;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
@@ -101,11 +101,11 @@ public final class ZooKeeperNode implements Extension {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Predicate<Directory.Node> votes =
         it -> it.roles().contains(ROLE) && !it.roles().contains(Directory.NO_VOTE);
-    QuorumRoom room = new QuorumRoom(node, ROLE, () -> List.of(votes), QuorumRoom::minority);
+    QuorumSpace space = new QuorumSpace(node, ROLE, () -> List.of(votes), QuorumSpace::minority);
     var member =
         ZooKeeperMember.start(
-            node.system(), node.name(), settings, group, () -> room.refusal().isPresent());
-    room.report(DiskBudget.of(node.system()).forLogged(ROLE, member::treeBytes), votes);
+            node.system(), node.name(), settings, group, () -> space.refusal().isPresent());
+    space.report(DiskBudget.of(node.system()).forLogged(ROLE, member::treeBytes), votes);
     node.announce(ROLE);
     return new ZooKeeperNode(node, Optional.of(member));
   }

@@ -155,7 +155,7 @@ public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Comm
             handshake,
             now,
             setup.clock().wallMillis(),
-            new EventBacklog(connections.eventRoom));
+            new EventBacklog(connections.eventSpace));
     connection.credentials = Credentials.of(connect.ids(), setup.settings());
     connection.timeoutMillis = setup.settings().sessionTimeout(handshake.timeoutMillis());
     connection.lease = new Lease(TimeUnit.MILLISECONDS.toNanos(connection.timeoutMillis), now);

@@ -56,11 +56,11 @@ public record ZooKeeperSettings(
   public static ZooKeeperSettings of(Config config) {
     String reads = config.getString(PATH + "reads");
     require(config, "reads", reads.matches("(?i)local|linearizable"), "local or linearizable");
-    Duration least = time(config, "min-session-timeout", Duration.ofSeconds(1), HOUR);
+    Duration min = time(config, "min-session-timeout", Duration.ofSeconds(1), HOUR);
     return new ZooKeeperSettings(
         reads.equalsIgnoreCase("linearizable"),
-        least,
-        time(config, "max-session-timeout", least, HOUR),
+        min,
+        time(config, "max-session-timeout", min, HOUR),
         count(config, "max-sessions"),
         count(config, "max-connections"),
         bytes(config, "max-tree-bytes", MIB, Long.MAX_VALUE),
@@ -100,7 +100,7 @@ public record ZooKeeperSettings(
         maxTreeBytes, containerEmptyFor.toMillis(), containerUnusedFor.toMillis());
   }
 
-  /** The timeout that a client gets for its wish. */
+  /** The timeout that a client gets for its request. */
   int sessionTimeout(int wishedMillis) {
     return (int)
         Math.max(
@@ -134,10 +134,10 @@ public record ZooKeeperSettings(
     return new SaslUsers(passwords, supers);
   }
 
-  private static Duration time(Config config, String key, Duration least, Duration most) {
+  private static Duration time(Config config, String key, Duration min, Duration max) {
     Duration value = config.getDuration(PATH + key);
-    boolean inRange = value.compareTo(least) >= 0 && value.compareTo(most) <= 0;
-    require(config, key, inRange, "from " + least.toMillis() + " ms to " + most.toHours() + " h");
+    boolean inRange = value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
+    require(config, key, inRange, "from " + min.toMillis() + " ms to " + max.toHours() + " h");
     return value;
   }
 
@@ -146,10 +146,10 @@ public record ZooKeeperSettings(
     return config.getInt(PATH + key);
   }
 
-  private static long bytes(Config config, String key, long least, long most) {
+  private static long bytes(Config config, String key, long min, long max) {
     long value = config.getBytes(PATH + key);
-    String range = most == Long.MAX_VALUE ? "at least " + least : least + " to " + most;
-    require(config, key, least <= value && value <= most, range + " bytes");
+    String range = max == Long.MAX_VALUE ? "at least " + min : min + " to " + max;
+    require(config, key, min <= value && value <= max, range + " bytes");
     return value;
   }
 

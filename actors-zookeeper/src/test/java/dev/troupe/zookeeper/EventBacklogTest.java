@@ -8,10 +8,10 @@ class EventBacklogTest {
   private static final Reply EVENT =
       new Reply(Reply.NOTIFICATION, 1, new Response.Event(EventType.CREATED, "/a"));
 
-  private final EventBacklog.Room room = new EventBacklog.Room(1 << 20);
+  private final EventBacklog.Room space = new EventBacklog.Room(1 << 20);
 
   private EventBacklog holding(int events) {
-    EventBacklog backlog = new EventBacklog(room);
+    EventBacklog backlog = new EventBacklog(space);
     for (int i = 0; i < events; i++) {
       backlog.add(EVENT);
     }

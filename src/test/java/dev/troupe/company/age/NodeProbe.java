@@ -91,12 +91,12 @@ public record NodeProbe(Place node) {
    * The room in KiB of each file and folder of the node, by its path there. The node must stand
    * still.
    */
-  public Map<String, Long> room() throws IOException, InterruptedException {
-    Map<String, Long> room = new TreeMap<>();
+  public Map<String, Long> space() throws IOException, InterruptedException {
+    Map<String, Long> space = new TreeMap<>();
     run("find", node.data().toString(), "-printf", "%P %k\\n")
         .lines()
-        .forEach(line -> room.put(line.substring(0, line.lastIndexOf(' ')), lastNumber(line)));
-    return room;
+        .forEach(line -> space.put(line.substring(0, line.lastIndexOf(' ')), lastNumber(line)));
+    return space;
   }
 
   /** Returns what the program prints; fails unless its status is 0. */

@@ -106,7 +106,7 @@ class DiskCapsTest {
     return refusal.get();
   }
 
-  private void awaitRoomFor(Write write) {
+  private void awaitSpaceFor(Write write) {
     Await.eventually(
         "there is room", LIMIT, () -> catchThrowable(() -> write.item(++written)) == null);
   }
@@ -120,7 +120,7 @@ class DiskCapsTest {
       assertThat(redis.get("k0")).hasSize(100_000);
       assertThat(setWithoutAPort(store)).startsWith("-OOM");
       redis.flushAll();
-      awaitRoomFor(write);
+      awaitSpaceFor(write);
     }
   }
 
@@ -152,7 +152,7 @@ class DiskCapsTest {
     for (int i = 0; i < written; i++) {
       done(client.delete("/" + i, -1));
     }
-    awaitRoomFor(write);
+    awaitSpaceFor(write);
   }
 
   @Test
@@ -181,7 +181,7 @@ class DiskCapsTest {
     for (int i = 0; i < written; i++) {
       Files.delete(root.resolve("f" + i));
     }
-    awaitRoomFor(write);
+    awaitSpaceFor(write);
   }
 
   @Test
@@ -196,7 +196,7 @@ class DiskCapsTest {
     for (int i = 0; i < written; i++) {
       assertThat(done(craq.delete(Key.of("k" + i))).isDone()).isTrue();
     }
-    awaitRoomFor(write);
+    awaitSpaceFor(write);
   }
 
   @Test
@@ -207,7 +207,7 @@ class DiskCapsTest {
       assertThat(refusalOf(write)).hasMessageContainingAll("disk is full", "max-bytes.aurora");
       assertThat(done(sql.execute("DELETE FROM t")).changes()).isEqualTo(written);
       done(sql.execute("VACUUM"));
-      awaitRoomFor(write);
+      awaitSpaceFor(write);
     }
   }
 

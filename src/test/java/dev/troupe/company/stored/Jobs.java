@@ -72,8 +72,8 @@ final class Jobs implements Subject {
     node.troupe("gfs", "put", "-r", Tree.write(node.scratch("inputs"), INPUTS), "/inputs");
     if (node.format() >= FORMAT_WITH_BACKGROUND_CHAINS) {
       hold(node, "chained", HeldChain.class, TEXT);
-      String patience = "-Djob.silence-seconds=600";
-      hold(node, "piped", HeldSales.class, patience, "-Dtitle=Dr.", ORDERS, CUSTOMERS);
+      String timeout = "-Djob.silence-seconds=600";
+      hold(node, "piped", HeldSales.class, timeout, "-Dtitle=Dr.", ORDERS, CUSTOMERS);
     }
     hold(node, "held", HeldCount.class, TEXT);
     if (node.format() >= FORMAT_WITH_RANKS) {

@@ -74,10 +74,10 @@ final class Driver {
   }
 
   /** Reads so many of the latest acknowledged writes. */
-  void check(int most) throws Exception {
+  void check(int max) throws Exception {
     List<Integer> all = List.copyOf(acknowledged);
     assertThat(all).as(workload.name()).isNotEmpty();
-    workload.check(all.subList(Math.max(0, all.size() - most), all.size()));
+    workload.check(all.subList(Math.max(0, all.size() - max), all.size()));
   }
 
   void requestStop() {

@@ -132,9 +132,9 @@ class WholeNodeSoak {
     nodes.removeBallast();
     awaitWrites();
     Trio.ALL.forEach(nodes.trio::checkAlive);
-    long least = nodes.takeLeastFreeMebibytes();
-    say("each disk has kept " + least + " MiB free");
-    if (least < JOURNAL_MEBIBYTES) {
+    long min = nodes.takeLeastFreeMebibytes();
+    say("each disk has kept " + min + " MiB free");
+    if (min < JOURNAL_MEBIBYTES) {
       findings.add(new AssertionError(name + " has taken the journal's room"));
     }
   }
@@ -250,9 +250,9 @@ class WholeNodeSoak {
     say("all acknowledged writes are checked: " + drivers);
   }
 
-  private void check(int most) {
+  private void check(int max) {
     for (Driver driver : drivers) {
-      passes("reading from " + driver.workload.name(), () -> driver.check(most));
+      passes("reading from " + driver.workload.name(), () -> driver.check(max));
     }
   }
 

@@ -84,11 +84,11 @@ public final class StoreDatabase implements Database {
             ? asked.call()
             : new Ask(asked.call().kind(), asked.call().payload(), 0, 0, new Object());
     SimNode node = sim.node(asked.node());
-    int life = node.lives();
+    int incarnation = node.lives();
     sim.schedule(
         Duration.ofMillis(sim.random().nextInt(reads ? 100 : 1_000)),
         () -> {
-          if (node.isUp() && node.lives() == life) {
+          if (node.isUp() && node.lives() == incarnation) {
             node.tell((Runnable) () -> asked.client().submit(late));
           }
         });

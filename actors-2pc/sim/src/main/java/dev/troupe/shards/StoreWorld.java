@@ -111,7 +111,7 @@ final class StoreWorld extends World {
     addNode(node, this::start);
   }
 
-  /** Its next life begins with nothing. */
+  /** Its next incarnation begins with nothing. */
   void replaceDisk(String node) {
     remembered.remove(node);
     sim.node(node).replaceDisk();
@@ -214,7 +214,7 @@ final class StoreWorld extends World {
     return on(node, () -> work.apply(stores.get(node).admin()));
   }
 
-  /** Of the node's present life, for its own tasks. */
+  /** Of the node's present incarnation, for its own tasks. */
   GroupClient store(String node) {
     return stores.get(node);
   }

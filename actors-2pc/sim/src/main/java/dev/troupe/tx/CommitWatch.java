@@ -25,14 +25,14 @@ final class CommitWatch {
   }
 
   private final World world;
-  private final Predicate<Site> hasOneLife;
+  private final Predicate<Site> hasOneIncarnation;
   private final Map<TxId, Known> all = new HashMap<>();
 
   /**
-   * @param hasOneLife whether a site is a table that never runs twice at a time
+   * @param hasOneIncarnation whether a site is a table that never runs twice at a time
    */
-  CommitWatch(World world, Predicate<Site> hasOneLife) {
-    this.hasOneLife = hasOneLife;
+  CommitWatch(World world, Predicate<Site> hasOneIncarnation) {
+    this.hasOneIncarnation = hasOneIncarnation;
     this.world = world;
   }
 
@@ -58,7 +58,7 @@ final class CommitWatch {
     } else if (message instanceof Inquire ask) {
       world.count("inquiries");
       world.require(
-          !hasOneLife.test(ask.participant())
+          !hasOneIncarnation.test(ask.participant())
               || !of(ask.id()).acknowledged.contains(ask.participant().id()),
           "a table has journaled what it has acknowledged",
           ask);

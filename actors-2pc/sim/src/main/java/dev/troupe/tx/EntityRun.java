@@ -27,7 +27,7 @@ final class EntityRun<A> implements AutoCloseable {
   private static final Duration BETWEEN_MOVES = Duration.ofMillis(400);
 
   /** {@code whole} is null if its transactions are judged one by one. */
-  private record Running(Object life, String name, OperationHistory.Operation whole) {}
+  private record Running(Object incarnation, String name, OperationHistory.Operation whole) {}
 
   private final EntityWorld<A> world;
   private final List<Call<A>> calls;
@@ -86,7 +86,7 @@ final class EntityRun<A> implements AutoCloseable {
     Running now = running.get(node);
     return world.sim.node(node).isUp()
         && world.members.containsKey(node)
-        && (now == null || !now.life().equals(world.members.get(node)));
+        && (now == null || !now.incarnation().equals(world.members.get(node)));
   }
 
   private void begin() {

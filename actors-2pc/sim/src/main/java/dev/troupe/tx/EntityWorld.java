@@ -25,7 +25,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 final class EntityWorld<A> extends World {
   static final List<String> CLIENTS = List.of("c1", "c2", "c3");
 
-  /** One life of a node. */
+  /** One incarnation of a node. */
   final class Member implements TxHost {
     final Map<String, Entities<?, ?>> types = new TreeMap<>();
     final ActorSystem<?> system;

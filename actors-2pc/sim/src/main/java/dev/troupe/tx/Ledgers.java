@@ -35,7 +35,7 @@ final class Ledgers {
   private static final Config PLAIN_JOURNAL =
       ConfigFactory.parseString("troupe.tx { journal-plugin = \"\", snapshot-plugin = \"\" }");
 
-  /** One life of an application. */
+  /** One incarnation of an application. */
   private record Application(
       Manager manager, Site coordinator, XaDatabase database, Transactions client) {}
 
@@ -71,7 +71,7 @@ final class Ledgers {
       root.spawnAnonymous(Coordinator.create(setup));
     }
     Application last = applications.get(node);
-    Manager manager = new Manager(node, last == null ? 1 : last.manager().life() + 1);
+    Manager manager = new Manager(node, last == null ? 1 : last.manager().incarnation() + 1);
     Site site = TxWorld.site(NAME, List.of(node));
     XaDatabase xa = new XaDatabase(site, database.sourceFor(manager), system.executionContext());
     root.spawnAnonymous(ResourceParticipant.create(setup, site, new Slow(xa, system, world)));

@@ -36,14 +36,14 @@ final class SimXaDatabase {
     HEURISTIC
   }
 
-  /** One life of one transaction manager. */
-  record Manager(String name, int life) {}
+  /** One incarnation of one transaction manager. */
+  record Manager(String name, int incarnation) {}
 
   static final class Branch {
     Xid xid;
     TxId id;
 
-    /** The last life of its own manager that has prepared or listed it. */
+    /** The last incarnation of its own manager that has prepared or listed it. */
     Manager seenBy;
 
     /** Null while it is prepared. */
@@ -59,7 +59,7 @@ final class SimXaDatabase {
   }
 
   /** Of one pool; so few that transactions are refused. */
-  static final int MOST_CONNECTIONS = 2;
+  static final int MAX_CONNECTIONS = 2;
 
   private static final double FAILING = 0.04;
   private static final double BY_HAND = 0.2;
@@ -141,7 +141,7 @@ final class SimXaDatabase {
     private void start(TxId id) {
       world.require(started == null, "a connection has one branch at a time", id);
       int working = inUse.merge(manager, 1, Integer::sum);
-      world.require(working <= MOST_CONNECTIONS, "a pool keeps its limit", id);
+      world.require(working <= MAX_CONNECTIONS, "a pool keeps its limit", id);
       if (prepared) {
         world.count("connections used again");
       }

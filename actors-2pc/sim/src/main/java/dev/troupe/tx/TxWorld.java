@@ -45,7 +45,7 @@ final class TxWorld extends World {
       troupe.tx.commit-timeout = 1s
       troupe.tx.pool { max-connections = %s, max-wait = 0 } # a simulation has one thread
       """
-          .formatted(SimXaDatabase.MOST_CONNECTIONS);
+          .formatted(SimXaDatabase.MAX_CONNECTIONS);
 
   final boolean onGroup;
   final Site coordinator;

@@ -33,7 +33,7 @@ final class MessageLoad {
   }
 
   void step(String node) {
-    listeners.computeIfAbsent(hubs.life(node), any -> new Listener(node));
+    listeners.computeIfAbsent(hubs.incarnation(node), any -> new Listener(node));
     int number = ++sent;
     byte[] publish = Said.command("publish " + CHANNELS.get(number % 4) + " " + number);
     byte[] elsewhere = Said.command(1, "hset", CHANNELS.get((number + 1) % 4), "last", "" + number);
@@ -55,17 +55,17 @@ final class MessageLoad {
   /** In the quiet end. */
   void finish() {
     listeners.forEach(
-        (life, listener) -> {
+        (incarnation, listener) -> {
           assertThat(Collections.disjoint(listener.heard, refused))
-              .as("%s hears nothing that was refused", life)
+              .as("%s hears nothing that was refused", incarnation)
               .isTrue();
-          if (life.equals(hubs.life(listener.node)) && !listener.gap) {
+          if (incarnation.equals(hubs.incarnation(listener.node)) && !listener.gap) {
             assertThat(
                     acknowledged.stream()
                         .filter(
                             number ->
                                 number > listener.confirmedAt && !listener.heard.contains(number)))
-                .as("the messages that %s has missed", life)
+                .as("the messages that %s has missed", incarnation)
                 .isEmpty();
           }
         });

@@ -19,9 +19,9 @@ abstract class QueueLoad {
    * A fresh pair follows, because the judge's search grows steeply with the operations that are
    * open.
    */
-  private static final int MOST_OPEN = 5;
+  private static final int MAX_OPEN = 5;
 
-  private static final int MOST_OPERATIONS = 25;
+  private static final int MAX_OPERATIONS = 25;
 
   final StoreWorld world;
   final Sim sim;
@@ -53,7 +53,7 @@ abstract class QueueLoad {
   }
 
   void step(String node) {
-    if (open.get(open.size() - 1) >= MOST_OPEN || ++operations % MOST_OPERATIONS == 0) {
+    if (open.get(open.size() - 1) >= MAX_OPEN || ++operations % MAX_OPERATIONS == 0) {
       open.add(0);
     }
     step(node, open.size() - 1, sim.random().nextInt(2), "e" + ++elements);

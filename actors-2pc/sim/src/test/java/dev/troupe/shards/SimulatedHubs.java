@@ -25,7 +25,7 @@ final class SimulatedHubs {
   }
 
   /** Names the present life of a node. */
-  String life(String node) {
+  String incarnation(String node) {
     return node + "/" + world.sim.node(node).lives();
   }
 
@@ -43,7 +43,7 @@ final class SimulatedHubs {
           }
         };
     return hubs.computeIfAbsent(
-        life(node), any -> new Hub(store, new NodeLoop(world.sim.node(node))));
+        incarnation(node), any -> new Hub(store, new NodeLoop(world.sim.node(node))));
   }
 
   /** Has no result if the node crashes. */
@@ -73,16 +73,16 @@ final class SimulatedHubs {
 
   private final class NodeLoop implements Loop {
     private final SimNode node;
-    private final int life;
+    private final int incarnation;
 
     NodeLoop(SimNode node) {
       this.node = node;
-      this.life = node.lives();
+      this.incarnation = node.lives();
     }
 
     @Override
     public void execute(Runnable task) {
-      if (node.isUp() && node.lives() == life) {
+      if (node.isUp() && node.lives() == incarnation) {
         node.tell(task);
       }
     }

@@ -86,13 +86,13 @@ class SomeSlotsTest extends StoreScene {
     grow("kv2");
     call("n1", KvOp.MSET, LAST + "2", "", LAST + "3", "");
     int slot = Slots.of(bytes(LAST));
-    byte[] room = ByteBuffer.allocate(Integer.BYTES).putInt(1_000).array();
+    byte[] space = ByteBuffer.allocate(Integer.BYTES).putInt(1_000).array();
     assertThat(
             StoreWorld.text(within(Shards.ALL, KvCommand.encode(KvOp.COUNT_IN_SLOT, 0, slot, 0))))
         .isEqualTo(":3");
     assertThat(
             StoreWorld.texts(
-                within(Shards.ALL, KvCommand.encode(KvOp.KEYS_IN_SLOT, 0, slot, 2, room))))
+                within(Shards.ALL, KvCommand.encode(KvOp.KEYS_IN_SLOT, 0, slot, 2, space))))
         .hasSize(2)
         .isSubsetOf(LAST, LAST + "2", LAST + "3");
   }

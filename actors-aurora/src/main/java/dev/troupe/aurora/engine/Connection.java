@@ -47,7 +47,7 @@ final class Connection {
   private static final int LIMIT_COLUMN = 2;
 
   /** The library allows more, but native SQLite could not open the export. */
-  private static final int MOST_COLUMNS = 2000;
+  private static final int MAX_COLUMNS = 2000;
 
   private static final int UTF8_AND_INNOCUOUS = 0x200001;
   private static final int STEPS_BETWEEN_CHECKS = 1000;
@@ -121,7 +121,7 @@ final class Connection {
     try {
       check(code);
       sqlite.call("sqlite3_limit", db, LIMIT_LENGTH, limits.resultBytes());
-      sqlite.call("sqlite3_limit", db, LIMIT_COLUMN, MOST_COLUMNS);
+      sqlite.call("sqlite3_limit", db, LIMIT_COLUMN, MAX_COLUMNS);
       int progress = sqlite.call("xProgressPtr");
       sqlite.call("sqlite3_progress_handler", db, STEPS_BETWEEN_CHECKS, progress, 0);
       for (int i = 0; i < FUNCTIONS.size(); i++) {
@@ -309,18 +309,18 @@ final class Connection {
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
     columns = ownColumns.isEmpty() ? columns : ownColumns;
-    for (long most = limits.resultBytes(); code == ROW; code = statement.step()) {
+    for (long max = limits.resultBytes(); code == ROW; code = statement.step()) {
       sqlite.ambiguities.check();
-      long room = limits.resultBytes() - (sink == null ? resultBytes : 0);
-      List<Object> row = statement.row(columns.size(), limits, room);
+      long space = limits.resultBytes() - (sink == null ? resultBytes : 0);
+      List<Object> row = statement.row(columns.size(), limits, space);
       long bytes = Limits.bytes(row);
-      if (bytes > room) {
+      if (bytes > space) {
         throw limits.tooLarge("the result");
-      } else if (resultBytes + bytes > most) {
+      } else if (resultBytes + bytes > max) {
         sink.accept(columns, rows);
         rows = new ArrayList<>();
         resultBytes = 0;
-        most = Math.min(most, RowSink.BATCH_BYTES);
+        max = Math.min(max, RowSink.BATCH_BYTES);
       }
       rows.add(row);
       resultBytes += bytes;

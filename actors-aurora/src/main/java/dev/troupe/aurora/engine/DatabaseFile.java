@@ -15,7 +15,7 @@ public interface DatabaseFile {
     throw new UnsupportedOperationException("the file is read only");
   }
 
-  /** The room for the temporary files beside it. */
+  /** The space for the temporary files beside it. */
   default Scratch scratch() {
     return Scratch.onHeap();
   }

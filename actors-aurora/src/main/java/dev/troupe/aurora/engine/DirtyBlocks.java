@@ -15,12 +15,12 @@ final class DirtyBlocks {
   private final NavigableMap<Long, byte[]> onHeap = new TreeMap<>();
   private final BitSet spilled = new BitSet();
   private final ScratchFile file;
-  private final long mostOnHeap;
+  private final long maxOnHeap;
   private long spilledCount;
 
-  DirtyBlocks(Scratch scratch, long mostOnHeap) {
+  DirtyBlocks(Scratch scratch, long maxOnHeap) {
     this.file = new ScratchFile(scratch);
-    this.mostOnHeap = mostOnHeap;
+    this.maxOnHeap = maxOnHeap;
   }
 
   long count() {
@@ -43,7 +43,7 @@ final class DirtyBlocks {
 
   void put(long number, byte[] block) {
     onHeap.put(number, block);
-    while (onHeap.size() > (hasSpilled() ? 0 : mostOnHeap)) {
+    while (onHeap.size() > (hasSpilled() ? 0 : maxOnHeap)) {
       Map.Entry<Long, byte[]> first = onHeap.pollFirstEntry();
       int index = Math.toIntExact(first.getKey());
       file.write(first.getKey() * PAGE_BYTES, first.getValue());

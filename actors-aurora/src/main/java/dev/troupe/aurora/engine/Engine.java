@@ -30,7 +30,7 @@ public final class Engine {
   private static final int SQLITE_INTERNAL = 2;
 
   /** How many calls of {@link #watch} a statement has to stop by itself. */
-  private static final int PATIENCE = 3;
+  private static final int TIMEOUT = 3;
 
   private final boolean writable;
   private final Limits limits;
@@ -104,8 +104,8 @@ public final class Engine {
   }
 
   /** Reads up to so many bytes of the file, for an export. */
-  public byte[] read(long position, int most) {
-    byte[] piece = new byte[(int) Math.max(0, Math.min(most, file.size() - position))];
+  public byte[] read(long position, int max) {
+    byte[] piece = new byte[(int) Math.max(0, Math.min(max, file.size() - position))];
     return guarded(
         Engine::never,
         () -> {
@@ -163,12 +163,12 @@ public final class Engine {
     lsn = UNKNOWN;
     Optional<ShadowCommit> shadow = guarded(Engine::never, file::shadowCommit);
     if (shadow.isPresent()) {
-      boolean takesRoom = file.isLarge() || file.hasGrown();
-      return new ShadowWriter(volume, transaction, shadow.get(), takesRoom).run();
+      boolean takesSpace = file.isLarge() || file.hasGrown();
+      return new ShadowWriter(volume, transaction, shadow.get(), takesSpace).run();
     }
-    Optional<String> noRoom = transaction.lackOfRoom();
-    if (noRoom.isPresent() && file.hasGrown()) {
-      throw full(noRoom.get());
+    Optional<String> noSpace = transaction.lackOfSpace();
+    if (noSpace.isPresent() && file.hasGrown()) {
+      throw full(noSpace.get());
     }
     Volume.Commit commit = transaction.commit(guarded(Engine::never, file::changes));
     if (file.holdsOnlySql()) {
@@ -258,7 +258,7 @@ public final class Engine {
   }
 
   private synchronized void setRunner(Thread thread, Supplier<SqlException> reason) {
-    if (overdue >= PATIENCE) {
+    if (overdue >= TIMEOUT) {
       Thread.interrupted();
     }
     runner = thread;
@@ -272,7 +272,7 @@ public final class Engine {
    * hours.
    */
   public synchronized void watch() {
-    if (runner != null && stop.get() != null && ++overdue == PATIENCE) {
+    if (runner != null && stop.get() != null && ++overdue == TIMEOUT) {
       runner.interrupt();
     }
   }

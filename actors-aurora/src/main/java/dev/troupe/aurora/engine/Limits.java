@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Limits(String memoryKey, long memoryBytes, long resultBytes) {
   /** What an engine takes from its start, rounded up. */
-  public static final long LEAST_MEMORY = 32 << 20;
+  public static final long MIN_MEMORY = 32 << 20;
 
   /** What a value or a row takes on the heap beside its contents. */
   static final int OVERHEAD = 24;

@@ -114,9 +114,9 @@ final class Prepared {
     return columns;
   }
 
-  /** Takes at most {@code room} bytes: each of 2,000 columns may show one large value again. */
-  List<Object> row(int width, Limits limits, long room) {
-    left = room;
+  /** Takes at most {@code space} bytes: each of 2,000 columns may show one large value again. */
+  List<Object> row(int width, Limits limits, long space) {
+    left = space;
     Object[] row = new Object[width];
     for (int i = 0; i < width; i++) {
       row[i] =
@@ -135,7 +135,7 @@ final class Prepared {
 
   private byte[] bytes(String function, int column, Limits limits) {
     int pointer = sqlite.call(function, handle, column);
-    if (pointer == 0) { // an empty blob, or a conversion that found no room
+    if (pointer == 0) { // an empty blob, or a conversion that found no space
       int database = sqlite.call("sqlite3_db_handle", handle);
       if (sqlite.call("sqlite3_errcode", database) == Connection.NOMEM) {
         throw limits.outOfMemory();

@@ -99,8 +99,8 @@ public final class ShadowCommit {
     return Optional.ofNullable(switched);
   }
 
-  /** Whether the next step takes more room. Then it may be {@linkplain #abandon abandoned}. */
-  public boolean needsRoom() {
+  /** Whether the next step takes more space. Then it may be {@linkplain #abandon abandoned}. */
+  public boolean needsSpace() {
     return pending == null && (stage == Stage.MARK || stage == Stage.FILL);
   }
 

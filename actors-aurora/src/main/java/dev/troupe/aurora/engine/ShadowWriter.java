@@ -18,22 +18,22 @@ final class ShadowWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ShadowWriter.class);
 
   /** How long one step may wait for segments that are behind, as it saves minutes of work. */
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
   private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
   private final Volume volume;
   private final ShadowCommit commit;
-  private final boolean takesRoom;
+  private final boolean takesSpace;
   private Volume.Transaction next;
   private CompletionStage<Void> lastDurable = CompletableFuture.completedFuture(null);
-  private Optional<String> noRoom = Optional.empty();
+  private Optional<String> noSpace = Optional.empty();
 
-  ShadowWriter(Volume volume, Volume.Transaction first, ShadowCommit commit, boolean takesRoom) {
+  ShadowWriter(Volume volume, Volume.Transaction first, ShadowCommit commit, boolean takesSpace) {
     this.volume = volume;
     this.next = first;
     this.commit = commit;
-    this.takesRoom = takesRoom;
+    this.takesSpace = takesSpace;
   }
 
   /** Throws only if the transaction has had no effect. */
@@ -43,16 +43,16 @@ final class ShadowWriter {
         stepPatiently();
       }
     } catch (VolumeException e) {
-      if (commit.switched().isEmpty() && noRoom.isEmpty()) {
+      if (commit.switched().isEmpty() && noSpace.isEmpty()) {
         throw e;
       }
       LOG.info("The next commit will free the pages that this one leaves: {}", e.getMessage());
     }
-    return commit.switched().orElseThrow(() -> Engine.full(noRoom.orElseThrow()));
+    return commit.switched().orElseThrow(() -> Engine.full(noSpace.orElseThrow()));
   }
 
   private void stepPatiently() {
-    long deadline = NodeClock.system().monotonicNanos() + PATIENCE_NANOS;
+    long deadline = NodeClock.system().monotonicNanos() + TIMEOUT_NANOS;
     while (true) {
       try {
         step();
@@ -75,9 +75,9 @@ final class ShadowWriter {
       transaction.hasChanged(volume.maxTransactionBytes());
       // A step that was lost shows in the LSN of a later transaction.
       await(lastDurable.exceptionally(inDoubt -> null));
-      if (takesRoom && commit.needsRoom()) {
-        noRoom = transaction.lackOfRoom();
-        noRoom.ifPresent(why -> commit.abandon());
+      if (takesSpace && commit.needsSpace()) {
+        noSpace = transaction.lackOfSpace();
+        noSpace.ifPresent(why -> commit.abandon());
       }
       lastDurable = commit.step(transaction).durable();
     }
@@ -86,7 +86,7 @@ final class ShadowWriter {
   /** The volume of a node that stops answers no more. */
   private static <T> T await(CompletionStage<T> stage) {
     try {
-      return stage.toCompletableFuture().orTimeout(PATIENCE_NANOS, TimeUnit.NANOSECONDS).join();
+      return stage.toCompletableFuture().orTimeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof VolumeException refusal
           ? refusal

@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class Signatures implements Inference.Database {
   /** Bounds the heap for EXPLAIN, whose rows are no client's result. */
-  private static final long MOST_BYTES = 48 << 20;
+  private static final long MAX_BYTES = 48 << 20;
 
   private final Connection connection;
   private final Limits limits;
@@ -74,10 +74,10 @@ final class Signatures implements Inference.Database {
     List<List<Object>> rows = new ArrayList<>();
     int width = statement.columns().size();
     int code = statement.step();
-    for (long room = MOST_BYTES; code == Connection.ROW; code = statement.step()) {
-      rows.add(statement.row(width, limits, MOST_BYTES));
-      room -= Limits.bytes(rows.get(rows.size() - 1));
-      if (room < 0) {
+    for (long space = MAX_BYTES; code == Connection.ROW; code = statement.step()) {
+      rows.add(statement.row(width, limits, MAX_BYTES));
+      space -= Limits.bytes(rows.get(rows.size() - 1));
+      if (space < 0) {
         throw Inference.tooComplex();
       }
     }

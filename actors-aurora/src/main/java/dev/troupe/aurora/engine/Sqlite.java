@@ -48,7 +48,7 @@ final class Sqlite {
   final AmbiguityCheck ambiguities = new AmbiguityCheck();
   final TypedFunctions typed = new TypedFunctions(this);
 
-  /** Room for two pointers that a function returns. */
+  /** Space for two pointers that a function returns. */
   final int out;
 
   /** Takes the addresses of a call's context and of its array of arguments. */
@@ -135,7 +135,7 @@ final class Sqlite {
     return pointer == 0 ? "" : memory.readString(pointer, call("strlen", pointer));
   }
 
-  /** Lends a copy of the bytes, with a zero behind them. Returns SQLITE_NOMEM without room. */
+  /** Lends a copy of the bytes, with a zero behind them. Returns SQLITE_NOMEM without space. */
   int with(byte[] bytes, IntUnaryOperator use) {
     int pointer = bytes.length < SCRATCH_BYTES ? scratch : call("malloc", bytes.length + 1L);
     if (pointer == 0) {

@@ -12,7 +12,7 @@ import java.util.List;
  * BY, where it numbers a column, and within a condition's expression, which an index may repeat.
  */
 record Template(String sql, List<Object> values) {
-  private static final int MOST_DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
 
   /** The clauses that give up values, each at one depth of brackets and behind certain signs. */
   private enum Clause {
@@ -87,7 +87,7 @@ record Template(String sql, List<Object> values) {
       boolean isClosed = text.replace("''", "").indexOf('\'') < 0;
       return isClosed && text.indexOf(0) < 0 ? text.replace("''", "'") : null;
     }
-    boolean isNumber = token.length() <= MOST_DIGITS;
+    boolean isNumber = token.length() <= MAX_DIGITS;
     for (int i = 0; isNumber && i < token.length(); i++) {
       isNumber = token.charAt(i) >= '0' && token.charAt(i) <= '9';
     }

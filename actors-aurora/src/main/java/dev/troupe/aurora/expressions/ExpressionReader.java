@@ -57,12 +57,12 @@ final class ExpressionReader {
     return expression(1);
   }
 
-  private Term expression(int least) {
+  private Term expression(int min) {
     if (++depth > DEEPEST) {
       throw new Source.Unreadable(in.word());
     }
     Term left = operand();
-    while (PRECEDENCE.getOrDefault(in.word(), 0) >= least) {
+    while (PRECEDENCE.getOrDefault(in.word(), 0) >= min) {
       left = operation(left, PRECEDENCE.get(in.word()) + 1);
     }
     depth--;

@@ -30,7 +30,7 @@ public final class Functions {
   static final int DIGITS = 15;
 
   private static final MathContext KEPT = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
-  private static final int MOST_DIGITS = 2_500;
+  private static final int MAX_DIGITS = 2_500;
 
   private Functions() {}
 
@@ -272,13 +272,13 @@ public final class Functions {
     String text = value.toString().strip();
     try {
       return Optional.of(text)
-          .filter(it -> it.length() <= MOST_DIGITS)
+          .filter(it -> it.length() <= MAX_DIGITS)
           .map(
               it ->
                   value instanceof Double
                       ? new BigDecimal(it, KEPT).stripTrailingZeros()
                       : new BigDecimal(it))
-          .filter(it -> Math.abs((long) it.scale()) <= MOST_DIGITS);
+          .filter(it -> Math.abs((long) it.scale()) <= MAX_DIGITS);
     } catch (NumberFormatException noNumber) {
       return Optional.empty();
     }

@@ -44,13 +44,13 @@ final class Streams {
   private final Aurora aurora;
   private final PortSettings settings;
   private final BufferBudget budget;
-  private final Shares room;
+  private final Shares space;
 
   Streams(Aurora aurora, PortSettings settings, BufferBudget budget) {
     this.aurora = aurora;
     this.settings = settings;
     this.budget = budget;
-    room =
+    space =
         new Shares(
             settings.access().maxConnections(),
             "streams (" + PortSettings.SECTION + ".max-connections)");
@@ -82,9 +82,9 @@ final class Streams {
     if (open.containsKey(id)) {
       throw expired();
     }
-    Shares.Holding place = room.open();
+    Shares.Holding place = space.open();
     for (Optional<String> why = place.hold(user, 1); why.isPresent(); why = place.hold(user, 1)) {
-      if (!closeOldestIdle(room.of(user)) && place.hold(user, 1).isPresent()) {
+      if (!closeOldestIdle(space.of(user)) && place.hold(user, 1).isPresent()) {
         throw new Refusal(
             SERVICE_UNAVAILABLE, "TOO_MANY_STREAMS", "too many open streams: " + why.get());
       }

@@ -195,8 +195,8 @@ final class Binding {
             it.bounds().stream().map(this::atEndOfForms).collect(Collectors.joining(" AND "));
         return it.negated() ? "NOT (" + all + ")" : all;
       }
-      int most = places.stream().mapToInt(at -> argument(at).forms().size()).max().orElseThrow();
-      return IntStream.range(0, most)
+      int max = places.stream().mapToInt(at -> argument(at).forms().size()).max().orElseThrow();
+      return IntStream.range(0, max)
           .mapToObj(
               i -> text(it, chosen(places, each -> each.forms().get(i % each.forms().size()))))
           .collect(Collectors.joining(it.negated() ? " AND " : " OR "));

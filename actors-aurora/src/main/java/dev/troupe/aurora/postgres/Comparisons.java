@@ -132,12 +132,12 @@ final class Comparisons {
         || (word.equals("BY") && tokens.keyword(at - 1).matches("ORDER|GROUP|PARTITION"));
   }
 
-  private Operand expression(int least) {
+  private Operand expression(int min) {
     if (++depth > DEEPEST) {
       throw Inference.tooComplex();
     }
     Operand left = term();
-    while (precedence() >= Math.max(1, least)) {
+    while (precedence() >= Math.max(1, min)) {
       operation(left);
       left = passing(left.first(), List.of());
     }

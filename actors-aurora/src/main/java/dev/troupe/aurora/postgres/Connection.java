@@ -184,14 +184,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
       return null;
     }
     int length = in.getInt(in.readerIndex() + typeBytes);
-    int most = queries == null ? Startup.MAX_BYTES : shared.settings().maxRequestBytes();
-    if (length < Integer.BYTES || (length > most && queries == null)) {
+    int max = queries == null ? Startup.MAX_BYTES : shared.settings().maxRequestBytes();
+    if (length < Integer.BYTES || (length > max && queries == null)) {
       throw PgError.violation("invalid message length; this port speaks PostgreSQL's protocol");
-    } else if (length > most) {
+    } else if (length > max) {
       throw PgError.fatal(
           "54000",
           "a message of %s bytes is longer than %s.max-request-bytes, %s"
-              .formatted(length, PortSettings.SECTION, most));
+              .formatted(length, PortSettings.SECTION, max));
     } else if (in.readableBytes() < typeBytes + length) {
       return null;
     }

@@ -142,19 +142,19 @@ final class Portal {
   }
 
   /** Sends up to so many rows, or all for 0, in steps between which the socket may fill. */
-  void send(int most, Replies replies, Steps steps) {
-    sendUpTo(most <= 0 ? Long.MAX_VALUE : most, 0, replies, steps);
+  void send(int max, Replies replies, Steps steps) {
+    sendUpTo(max <= 0 ? Long.MAX_VALUE : max, 0, replies, steps);
   }
 
-  private void sendUpTo(long most, long before, Replies replies, Steps steps) {
-    long count = before + sendFromBatch(most - before, replies);
+  private void sendUpTo(long max, long before, Replies replies, Steps steps) {
+    long count = before + sendFromBatch(max - before, replies);
     if (sent == rows.size() && rest == null) {
       complete(count, replies);
       keep(List.of());
-    } else if (count == most) {
+    } else if (count == max) {
       replies.empty('s');
     } else {
-      steps.next(() -> sendUpTo(most, count, replies, steps));
+      steps.next(() -> sendUpTo(max, count, replies, steps));
       if (sent == rows.size()) {
         keep(List.of());
         steps.await(rest.next(), this::nextBatch);
@@ -162,13 +162,13 @@ final class Portal {
     }
   }
 
-  private int sendFromBatch(long most, Replies replies) {
+  private int sendFromBatch(long max, Replies replies) {
     int first = sent;
     if (first == 0 && !warned && command instanceof Command.Sql && numbersAsText() >= 0) {
       warned = true;
       replies.warning("01000", misfit(numbersAsText()));
     }
-    while (sent < rows.size() && sent - first < most && !replies.isFull()) {
+    while (sent < rows.size() && sent - first < max && !replies.isFull()) {
       replies.row(rows.get(sent++), types, formats);
     }
     return sent - first;

@@ -5,33 +5,33 @@ import dev.troupe.aurora.SqlException.Reason;
 import java.util.Optional;
 
 /**
- * The room for one owner's temporary files. They begin on the heap, and return to it when the disk
- * is full, so that a DELETE can still make room. For one thread at a time.
+ * The space for one owner's temporary files. They begin on the heap, and return to it when the disk
+ * is full, so that a DELETE can still make space. For one thread at a time.
  */
 public final class Scratch {
   private static final long BEFORE_DISK = 4 << 20;
 
   final Optional<ScratchDisk> disk;
-  private final long mostOnHeap;
+  private final long maxOnHeap;
   private long onHeap;
 
   /** Its files together never take more of the heap than so many bytes. */
-  public Scratch(Optional<ScratchDisk> disk, long mostOnHeap) {
+  public Scratch(Optional<ScratchDisk> disk, long maxOnHeap) {
     this.disk = disk;
-    this.mostOnHeap = mostOnHeap;
+    this.maxOnHeap = maxOnHeap;
   }
 
-  /** A small room without a disk. */
+  /** A small space without a disk. */
   public static Scratch onHeap() {
     return new Scratch(Optional.empty(), BEFORE_DISK);
   }
 
   boolean prefersHeap() {
-    return onHeap < Math.min(BEFORE_DISK, mostOnHeap);
+    return onHeap < Math.min(BEFORE_DISK, maxOnHeap);
   }
 
   byte[] allocate(int bytes) {
-    if (onHeap >= mostOnHeap) {
+    if (onHeap >= maxOnHeap) {
       throw new SqlException(
           Reason.TOO_LARGE,
           "the disk is full for the statement's temporary files: "

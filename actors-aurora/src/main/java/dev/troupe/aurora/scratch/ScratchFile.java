@@ -26,7 +26,7 @@ public final class ScratchFile {
   private long used;
   private long size;
 
-  /** Takes no room until it is written. */
+  /** Takes no space until it is written. */
   public ScratchFile(Scratch scratch) {
     this.scratch = scratch;
   }
@@ -47,7 +47,7 @@ public final class ScratchFile {
     size = Math.max(size, position + bytes.length);
   }
 
-  /** Sets the size, and keeps the room for later writes. */
+  /** Sets the size, and keeps the space for later writes. */
   public void truncate(long bytes) {
     size = bytes;
   }
@@ -116,7 +116,7 @@ public final class ScratchFile {
     return used < reserved;
   }
 
-  /** Gives all room back, and leaves the file empty. */
+  /** Gives all space back, and leaves the file empty. */
   public void clear() {
     scratch.release((long) onHeap.size() * BLOCK_BYTES);
     scratch.disk.ifPresent(disk -> disk.release(reserved));

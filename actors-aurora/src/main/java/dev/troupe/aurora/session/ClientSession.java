@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * as a deferred BEGIN, and hands the rest to its {@link Forwarder}.
  */
 final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
-  private static final int MOST_QUEUED = 128;
+  private static final int MAX_QUEUED = 128;
   private static final int SQLITE_READONLY = 8;
   private static final SqlDescription NO_COLUMNS =
       new SqlDescription(List.of(), List.of(), true, false);
@@ -323,10 +323,10 @@ final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
   }
 
   private <T> CompletionStage<T> enqueue(Supplier<CompletionStage<T>> work) {
-    if (queued.incrementAndGet() > MOST_QUEUED) {
+    if (queued.incrementAndGet() > MAX_QUEUED) {
       queued.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new SqlException(Reason.UNAVAILABLE, MOST_QUEUED + " calls of this session wait"));
+          new SqlException(Reason.UNAVAILABLE, MAX_QUEUED + " calls of this session wait"));
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     CompletableFuture<Void> finished = new CompletableFuture<>();

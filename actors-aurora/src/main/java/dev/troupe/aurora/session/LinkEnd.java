@@ -87,11 +87,11 @@ final class LinkEnd {
   }
 
   /** Takes a silent client's transaction, and a minute later closes. Returns whether it has. */
-  synchronized boolean tick(long patienceTicks) {
-    if (++silentTicks >= patienceTicks && cancel == null) {
+  synchronized boolean tick(long timeoutTicks) {
+    if (++silentTicks >= timeoutTicks && cancel == null) {
       session.tell(Session.Signal.ABANDONED);
     }
-    boolean forgotten = silentTicks >= patienceTicks + FORGOTTEN_TICKS;
+    boolean forgotten = silentTicks >= timeoutTicks + FORGOTTEN_TICKS;
     if (forgotten) {
       close();
     }

@@ -16,7 +16,7 @@ final class Pool {
   private final Deque<Engine> free;
   private final Lines<CompletableFuture<Engine>> waiting = new Lines<>();
 
-  /** Long queries that have made room, and that wait until nobody else does. */
+  /** Long queries that have made space, and that wait until nobody else does. */
   private final Lines<CompletableFuture<Engine>> displaced = new Lines<>();
 
   Pool(List<Engine> engines) {

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param bytes beyond a limit the reads are forgotten
  */
 record ReadSet(long lsn, List<Read> reads, long bytes) {
-  private static final long MOST_BYTES = 256 << 10;
+  private static final long MAX_BYTES = 256 << 10;
 
   record Read(Query query, List<SqlResult> results) {}
 
@@ -32,7 +32,7 @@ record ReadSet(long lsn, List<Read> reads, long bytes) {
     for (SqlResult result : results) {
       sum += result.rows().stream().mapToLong(Limits::bytes).sum();
     }
-    if (sum > MOST_BYTES) {
+    if (sum > MAX_BYTES) {
       return forgotten();
     }
     List<Read> all = new ArrayList<>(reads);
@@ -42,12 +42,12 @@ record ReadSet(long lsn, List<Read> reads, long bytes) {
 
   /** For a transaction that has learnt something which cannot be compared. */
   ReadSet forgotten() {
-    return new ReadSet(lsn, List.of(), MOST_BYTES + 1);
+    return new ReadSet(lsn, List.of(), MAX_BYTES + 1);
   }
 
   /** Fails with {@code CONFLICT} unless the state at this LSN gives the same results. */
   void validate(long now, Function<Query, List<SqlResult>> run) {
-    if (now != lsn && (bytes > MOST_BYTES || !reads.stream().allMatch(it -> holds(it, run)))) {
+    if (now != lsn && (bytes > MAX_BYTES || !reads.stream().allMatch(it -> holds(it, run)))) {
       throw new SqlException(
           Reason.CONFLICT,
           "another transaction may have changed what this one has read; run it again, or begin it"

@@ -20,7 +20,7 @@ final class RemoteLink implements Link {
   private final Peers peers;
   private final long id;
   private final Address to;
-  private final long patienceTicks;
+  private final long timeoutTicks;
   private long ticket;
   private long number;
   private long ticks;
@@ -44,11 +44,11 @@ final class RemoteLink implements Link {
     }
   }
 
-  RemoteLink(Peers peers, long id, Address to, long patienceTicks) {
+  RemoteLink(Peers peers, long id, Address to, long timeoutTicks) {
     this.peers = peers;
     this.id = id;
     this.to = to;
-    this.patienceTicks = patienceTicks;
+    this.timeoutTicks = timeoutTicks;
   }
 
   @Override
@@ -140,7 +140,7 @@ final class RemoteLink implements Link {
     } else if (!pending.worthWaiting.getAsBoolean()
         && (!pending.sent || pending.silentTicks >= GRACE_TICKS)) {
       return lose(departed());
-    } else if (++pending.silentTicks > patienceTicks) {
+    } else if (++pending.silentTicks > timeoutTicks) {
       return lose("the node " + to.node() + " does not answer");
     }
     boolean isDue =

@@ -121,8 +121,8 @@ final class Router {
 
   private Link connect(Address to) {
     long id = random.nextLong();
-    long patience = database.settings.unavailableAfter().dividedBy(SqlHost.TICK);
-    RemoteLink link = new RemoteLink(peers, id, to, patience);
+    long timeout = database.settings.unavailableAfter().dividedBy(SqlHost.TICK);
+    RemoteLink link = new RemoteLink(peers, id, to, timeout);
     peers.links().put(id, link);
     return link;
   }

@@ -18,7 +18,7 @@ final class Run implements AutoCloseable {
   private static final long SHORT_NANOS = Duration.ofMillis(100).toNanos();
 
   /** A statement earns time by no more growth than this, so that an endless INSERT ends. */
-  private static final long MOST_COUNTED_GROWTH = 512 << 20;
+  private static final long MAX_COUNTED_GROWTH = 512 << 20;
 
   private static final Query COMMIT = Query.of("COMMIT");
   private static final Query ANY_TABLE =
@@ -148,11 +148,11 @@ final class Run implements AutoCloseable {
   private Duration timeLimit() {
     long size = engine.file().size();
     firstSize = firstSize < 0 ? size : firstSize;
-    long growth = Math.max(0, Math.min(size - firstSize, MOST_COUNTED_GROWTH));
+    long growth = Math.max(0, Math.min(size - firstSize, MAX_COUNTED_GROWTH));
     return database.settings.statementTimeout().forBytes(firstSize + growth);
   }
 
-  /** Whether it was stopped only to make room, and should begin again. */
+  /** Whether it was stopped only to make space, and should begin again. */
   synchronized boolean wasDisplaced() {
     return displaced;
   }

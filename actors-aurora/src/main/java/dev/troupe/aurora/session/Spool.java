@@ -38,24 +38,24 @@ final class Spool {
   }
 
   /**
-   * Adds a batch. Without room on the disk it waits for a client that is never idle for so long.
+   * Adds a batch. Without space on the disk it waits for a client that is never idle for so long.
    */
-  void add(List<List<Object>> rows, Duration patience) {
+  void add(List<List<Object>> rows, Duration timeout) {
     SqlResult batch = new SqlResult(List.of(), rows, 0, 0);
-    Job fetch = storeUnlessAwaited(batch, patience);
+    Job fetch = storeUnlessAwaited(batch, timeout);
     if (fetch != null) {
       fetch.reply(new Outcome.Done(fetch.call.context(), List.of(batch)));
     }
   }
 
-  private synchronized Job storeUnlessAwaited(SqlResult batch, Duration patience) {
+  private synchronized Job storeUnlessAwaited(SqlResult batch, Duration timeout) {
     if (failure != null) {
       throw failure;
     } else if (waiting == null) {
       try {
         store(codec.toBytes(batch));
-      } catch (SqlException noRoom) {
-        awaitFetch(patience, noRoom);
+      } catch (SqlException noSpace) {
+        awaitFetch(timeout, noSpace);
       }
     }
     return takeWaiting();
@@ -67,16 +67,16 @@ final class Spool {
     writeAt += Integer.BYTES + bytes.length;
   }
 
-  private void awaitFetch(Duration patience, SqlException noRoom) {
+  private void awaitFetch(Duration timeout, SqlException noSpace) {
     try {
-      while (waiting == null && failure == null && !isIdleFor(patience)) {
+      while (waiting == null && failure == null && !isIdleFor(timeout)) {
         wait(SqlHost.TICK.toMillis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     if (waiting == null) {
-      throw noRoom;
+      throw noSpace;
     }
   }
 

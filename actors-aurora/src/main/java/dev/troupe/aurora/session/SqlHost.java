@@ -122,8 +122,8 @@ final class SqlHost extends AbstractBehavior<SqlHost.Command> {
     database.readers.tick();
     database.writer.tick();
     database.spools.tick();
-    long patience = database.settings.silentAfter().dividedBy(TICK);
-    ends.values().removeIf(end -> end.tick(patience));
+    long timeout = database.settings.silentAfter().dividedBy(TICK);
+    ends.values().removeIf(end -> end.tick(timeout));
     peers.links().values().forEach(link -> link.tick().run());
     router.tick();
     return this;

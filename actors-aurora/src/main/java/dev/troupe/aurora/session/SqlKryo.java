@@ -9,7 +9,7 @@ import dev.troupe.aurora.engine.Variables;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of the sessions' messages, each for life. */
+/** The numbers of the sessions' messages, which never change. */
 public final class SqlKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -62,10 +62,10 @@ sealed interface SqlMessage extends SqlHost.Command, KryoMessage {
   /** A part of a serialized {@link Call} or {@link Outcome}, which may not fit one message. */
   @SuppressWarnings("ArrayRecordComponent") // Only the network reads it.
   record Piece(int offset, int total, byte[] bytes) {
-    private static final int MOST_BYTES = 512 << 10;
+    private static final int MAX_BYTES = 512 << 10;
 
     static Piece of(byte[] whole, int offset) {
-      int end = Math.min(whole.length, offset + MOST_BYTES);
+      int end = Math.min(whole.length, offset + MAX_BYTES);
       return new Piece(offset, whole.length, Arrays.copyOfRange(whole, offset, end));
     }
 

@@ -69,7 +69,7 @@ public record SqlSettings(
   private static Limits limits(CheckedConfig config, String key) {
     return new Limits(
         key,
-        config.bytes(key, Limits.LEAST_MEMORY, 2000 * MIB),
+        config.bytes(key, Limits.MIN_MEMORY, 2000 * MIB),
         config.bytes("max-result-bytes", 64 << 10, 20 * MIB));
   }
 

@@ -19,7 +19,7 @@ public final class TokenEditor {
       Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::", "||");
 
   /** Nested comparisons that repeat their operands grow exponentially. */
-  private static final int MOST_ADDED = 1 << 20;
+  private static final int MAX_ADDED = 1 << 20;
 
   private final String sql;
   private final SortedMap<Integer, String> replacements = new TreeMap<>();
@@ -179,7 +179,7 @@ public final class TokenEditor {
       out.append(sql, copied, starts[it.getKey()]).append(it.getValue());
       copied = ends[it.getKey()];
     }
-    if (out.length() > MOST_ADDED + 32L * sql.length()) {
+    if (out.length() > MAX_ADDED + 32L * sql.length()) {
       throw Inference.tooComplex();
     }
     return out.append(sql, copied, ends[last]).toString();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A statement's instructions and their control flow. SQLite uses a register for many values. */
 final class Program {
-  private static final int MOST_STEPS = 50_000_000;
+  private static final int MAX_STEPS = 50_000_000;
 
   final List<Instruction> instructions = new ArrayList<>();
   private final Map<Integer, List<Integer>> predecessors = new HashMap<>();
@@ -108,7 +108,7 @@ final class Program {
   /** Bounds the time and memory that the analysis of one statement takes. */
   void spend(int more) {
     steps += more;
-    if (steps > MOST_STEPS) {
+    if (steps > MAX_STEPS) {
       throw Inference.tooComplex();
     }
   }

@@ -32,7 +32,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class AdminClient implements VolumeAdmin {
   static final String NAME = "aurora-admin";
-  private static final int MOST_CALLS = 1024;
+  private static final int MAX_CALLS = 1024;
 
   interface Input {}
 
@@ -60,7 +60,7 @@ final class AdminClient implements VolumeAdmin {
 
   AdminClient(Host host, VolumeNode.Spawner spawner) {
     this.host = host;
-    numbers = new AtomicLong(host.life / 2);
+    numbers = new AtomicLong(host.incarnation / 2);
     actor = spawner.spawn(Behaviors.withTimers(this::serving), NAME, Props.empty());
     host.network.register(NAME, ToAdmin.class, actor);
   }
@@ -124,13 +124,13 @@ final class AdminClient implements VolumeAdmin {
   }
 
   private void begin(Call call) {
-    if (calls.size() < MOST_CALLS) {
+    if (calls.size() < MAX_CALLS) {
       calls.add(call.number(), call, call.deadline() + 1);
       if (!call.isStatus()) {
         host.sendToManager(call.order());
       }
     } else {
-      fail(call, MOST_CALLS + " calls are already waiting for the manager");
+      fail(call, MAX_CALLS + " calls are already waiting for the manager");
     }
   }
 

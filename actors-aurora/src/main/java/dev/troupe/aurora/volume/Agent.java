@@ -71,7 +71,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
         new Heartbeat(
             host.node,
             zone.isEmpty() ? host.node : zone,
-            host.life,
+            host.incarnation,
             known.volume(),
             known.version(),
             disk,

@@ -30,7 +30,7 @@ final class BufferPool implements Volume {
               .thenComparingLong(view -> view.number));
   private final List<Waiter<?>> waiters = new ArrayList<>();
   private volatile Role role = new Role(State.ATTACHING, 0, Optional.empty());
-  private volatile Supplier<Optional<String>> noRoom = Optional::empty;
+  private volatile Supplier<Optional<String>> noSpace = Optional::empty;
   private Point durable = Point.ZERO;
   private long views;
   private long uncommittedBytes;
@@ -130,9 +130,9 @@ final class BufferPool implements Volume {
             return null;
           }
           requireOpen(head);
-          boolean hasRoom = head.undurableBytes < host.settings.undurableBytes();
+          boolean hasSpace = head.undurableBytes < host.settings.undurableBytes();
           // A transaction that changes nothing meets no segment, and may not be stale either.
-          return hasRoom && holdsLease() ? new View(head.point, head) : null;
+          return hasSpace && holdsLease() ? new View(head.point, head) : null;
         },
         this::notReady);
   }
@@ -204,7 +204,7 @@ final class BufferPool implements Volume {
   }
 
   void limitGrowth(Supplier<Optional<String>> refusal) {
-    noRoom = refusal;
+    noSpace = refusal;
   }
 
   void setRole(Role now) {
@@ -333,8 +333,8 @@ final class BufferPool implements Volume {
     }
 
     @Override
-    public Optional<String> lackOfRoom() {
-      return noRoom.get();
+    public Optional<String> lackOfSpace() {
+      return noSpace.get();
     }
 
     @Override

@@ -32,7 +32,7 @@ public record Change(long page, boolean whole, byte[] runs) {
     return new Change(page, true, runs(page, ZEROS, after));
   }
 
-  /** Fills a page with zeros, which frees its room. */
+  /** Fills a page with zeros, which frees its space. */
   public static Change erase(long page) {
     return replace(page, ZEROS);
   }

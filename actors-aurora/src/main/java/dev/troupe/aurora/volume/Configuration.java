@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param volume drawn at the founding; 0 before
  * @param nextSegment the lowest id that no segment has had
  * @param writer the appointed node, or an empty text
- * @param writerLife which run of that node; a later one has forgotten the LSNs that were given
+ * @param writerIncarnation which run of that node; a later one has forgotten the LSNs that were
+ *     given
  * @param drained the nodes that are to hold nothing, each with the disk that it had then, or 0
  */
 record Configuration(
@@ -25,7 +26,7 @@ record Configuration(
     long nextSegment,
     Epoch epoch,
     String writer,
-    long writerLife,
+    long writerIncarnation,
     Map<String, Long> drained)
     implements KryoMessage {
 
@@ -41,7 +42,7 @@ record Configuration(
 
   record GroupChanged(ProtectionGroup group) implements Event {}
 
-  record WriterAppointed(String node, long life) implements Event {}
+  record WriterAppointed(String node, long incarnation) implements Event {}
 
   record LogCut(Point at, long seenBelow) implements Event {}
 
@@ -76,7 +77,7 @@ record Configuration(
         && version > other.version
         && nextSegment >= other.nextSegment
         && !epoch.isBehind(other.epoch)
-        && (epoch.number() > other.epoch.number() || writerLife == other.writerLife)
+        && (epoch.number() > other.epoch.number() || writerIncarnation == other.writerIncarnation)
         && copies().allMatch(it -> it.id() >= other.nextSegment || before.contains(it.asProven()));
   }
 
@@ -99,10 +100,10 @@ record Configuration(
       return with(volume, layout, List.copyOf(all));
     }
     if (event instanceof WriterAppointed appointed) {
-      return with(epoch.recovering(), appointed.node(), appointed.life(), drained);
+      return with(epoch.recovering(), appointed.node(), appointed.incarnation(), drained);
     }
     if (event instanceof LogCut cut) {
-      return with(epoch.cutAt(cut.at(), cut.seenBelow()), writer, writerLife, drained);
+      return with(epoch.cutAt(cut.at(), cut.seenBelow()), writer, writerIncarnation, drained);
     }
     DrainedChanged changed = (DrainedChanged) event;
     Map<String, Long> nodes = new TreeMap<>(drained);
@@ -110,7 +111,7 @@ record Configuration(
     if (changed.drained()) {
       nodes.put(changed.node(), changed.disk());
     }
-    return with(epoch, writer, writerLife, nodes);
+    return with(epoch, writer, writerIncarnation, nodes);
   }
 
   private Configuration with(long id, Layout pages, List<ProtectionGroup> all) {
@@ -119,11 +120,12 @@ record Configuration(
             .flatMap(group -> group.copies().stream())
             .mapToLong(copy -> copy.id() + 1)
             .reduce(nextSegment, Math::max);
-    return new Configuration(id, version + 1, pages, all, next, epoch, writer, writerLife, drained);
+    return new Configuration(
+        id, version + 1, pages, all, next, epoch, writer, writerIncarnation, drained);
   }
 
-  private Configuration with(Epoch next, String node, long life, Map<String, Long> nodes) {
+  private Configuration with(Epoch next, String node, long incarnation, Map<String, Long> nodes) {
     return new Configuration(
-        volume, version + 1, layout, groups, nextSegment, next, node, life, nodes);
+        volume, version + 1, layout, groups, nextSegment, next, node, incarnation, nodes);
   }
 }

@@ -23,7 +23,7 @@ final class Host {
   final VolumeSettings settings;
   final Network network;
   final RandomGenerator random;
-  final long life;
+  final long incarnation;
   final Meters meters = new Meters();
 
   /** Only the {@link Agent} sets it. */
@@ -62,7 +62,7 @@ final class Host {
     this.random = random;
     this.isKnown = isKnown;
     this.manager = manager;
-    this.life = random.nextLong(1, Long.MAX_VALUE);
+    this.incarnation = random.nextLong(1, Long.MAX_VALUE);
     this.startedAt = clock.monotonicNanos();
   }
 
@@ -77,11 +77,11 @@ final class Host {
 
   /** Whether it has so much redo on its heap that the collector may stop it for long. */
   boolean isLaden() {
-    long most =
+    long max =
         segments.values().stream()
             .mapToLong(SegmentReport::redoBytes)
             .reduce(undurableBytes, Math::max);
-    return most / 2 > settings.mergeBytes();
+    return max / 2 > settings.mergeBytes();
   }
 
   Optional<String> manager() {

@@ -102,6 +102,6 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
 
   /** Whether this very run of the node is to recover the volume. */
   final boolean isAppointed(Configuration now) {
-    return now.writerLife() == host.life && !now.epoch().open();
+    return now.writerIncarnation() == host.incarnation && !now.epoch().open();
   }
 }

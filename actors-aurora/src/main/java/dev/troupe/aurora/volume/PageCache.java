@@ -27,16 +27,16 @@ final class PageCache {
   private final Map<Long, Image> images = new LinkedHashMap<>(16, 0.75f, true);
   private final NavigableMap<Long, List<RedoRecord>> recent = new TreeMap<>();
   private final Map<Long, ArrayDeque<RedoRecord>> byPage = new HashMap<>();
-  private final long mostImages;
-  private final long mostRecentBytes;
+  private final long maxImages;
+  private final long maxRecentBytes;
   private long recentBytes;
 
   /** {@link #recent} has the whole log above it. */
   private long floor;
 
   PageCache(long bytes) {
-    mostRecentBytes = bytes / 4;
-    mostImages = (bytes - mostRecentBytes) / Volume.PAGE_BYTES;
+    maxRecentBytes = bytes / 4;
+    maxImages = (bytes - maxRecentBytes) / Volume.PAGE_BYTES;
   }
 
   /** Takes one or more whole mini-transactions, which follow the last ones. */
@@ -55,7 +55,7 @@ final class PageCache {
 
   /** Applies the oldest durable records to the cached pages, and forgets them. */
   void trim(long durable) {
-    while (recentBytes > mostRecentBytes && recent.firstKey() <= durable) {
+    while (recentBytes > maxRecentBytes && recent.firstKey() <= durable) {
       for (RedoRecord record : recent.firstEntry().getValue()) {
         Image image = images.get(record.page());
         if (image != null && image.lsn() < record.lsn()) {
@@ -110,7 +110,7 @@ final class PageCache {
   /** Keeps what a segment has read at a durable LSN. */
   void offer(long page, long lsn, byte[] bytes) {
     if (lsn >= floor && images.putIfAbsent(page, new Image(lsn, bytes)) == null) {
-      if (images.size() > mostImages) {
+      if (images.size() > maxImages) {
         images.remove(images.keySet().iterator().next());
       }
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * (§4.2.3). A segment that is not refuses, and the next one is asked.
  */
 final class PageReads {
-  private static final int MOST_AT_ONCE = 256;
+  private static final int MAX_AT_ONCE = 256;
 
   /** A page at a durable point. */
   record Fetch(long page, Point at, long deadline, CompletableFuture<byte[]> image)
@@ -75,7 +75,7 @@ final class PageReads {
   }
 
   private void startWaiting() {
-    while (reads.size() < MOST_AT_ONCE && !waiting.isEmpty()) {
+    while (reads.size() < MAX_AT_ONCE && !waiting.isEmpty()) {
       Fetch fetch = waiting.remove();
       Key key = new Key(fetch.page(), fetch.at().tail(groupOf(fetch.page())));
       Read read = reads.computeIfAbsent(key, first -> new Read());

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  */
 final class PageStore {
   /** A scan that finds little ends after so many times its size. */
-  private static final int MOST_SKIPPED = 32;
+  private static final int MAX_SKIPPED = 32;
 
   private static final long IDENTITY = 0;
 
@@ -112,7 +112,7 @@ final class PageStore {
   /** About so many bytes of the pages from a number on that have changed since an LSN. */
   Scan scan(long segment, long from, long since, long bytes) {
     List<StoredPage> pages = new ArrayList<>();
-    long[] left = {bytes * MOST_SKIPPED};
+    long[] left = {bytes * MAX_SKIPPED};
     long[] next = {Scan.END};
     store.scan(
         key(segment, from),
@@ -124,7 +124,7 @@ final class PageStore {
           }
           StoredPage page = new StoredPage(numberIn(key), value);
           boolean wanted = !page.isIntact() || page.lsn() > since;
-          left[0] -= (key.length + value.length) * (wanted ? MOST_SKIPPED : 1L);
+          left[0] -= (key.length + value.length) * (wanted ? MAX_SKIPPED : 1L);
           return !wanted || pages.add(page);
         });
     return new Scan(pages, next[0]);

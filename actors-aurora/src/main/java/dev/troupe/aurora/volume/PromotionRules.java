@@ -38,7 +38,9 @@ final class PromotionRules {
   /** To be called at each tick. */
   Optional<WriterAppointed> next(Configuration configuration) {
     Optional<Heartbeat> writer =
-        nodes.alive(configuration.writer()).filter(it -> it.life() == configuration.writerLife());
+        nodes
+            .alive(configuration.writer())
+            .filter(it -> it.incarnation() == configuration.writerIncarnation());
     Optional<Heartbeat> best = best(configuration);
     boolean replace =
         writer.isEmpty()
@@ -51,11 +53,11 @@ final class PromotionRules {
     if (!replace || ticksWithSuccessor < FIRST_TICKS) {
       return Optional.empty();
     }
-    if (stuckTicks > patience()) {
+    if (stuckTicks > timeout()) {
       stuck.add(configuration.writer());
     }
     stuckTicks = 0;
-    return best.map(node -> new WriterAppointed(node.node(), node.life()));
+    return best.map(node -> new WriterAppointed(node.node(), node.incarnation()));
   }
 
   /** A manager that has died with the writer need not wait again: the replicas have waited. */
@@ -72,7 +74,7 @@ final class PromotionRules {
     boolean laden =
         nodes
             .last(configuration.writer())
-            .map(beat -> beat.laden() && beat.life() == configuration.writerLife())
+            .map(beat -> beat.laden() && beat.incarnation() == configuration.writerIncarnation())
             .orElseGet(() -> nodes.alive().stream().anyMatch(Heartbeat::laden));
     return laden
         && nodes.silentTicks(configuration.writer()) < LADEN_TIMEOUTS * settings.timeoutTicks();
@@ -89,18 +91,18 @@ final class PromotionRules {
         configuration.groups().stream()
             .allMatch(it -> it.isWriteQuorum(copy -> nodes.state(copy) == SegmentState.COMPLETE));
     stuckTicks = couldWrite ? stuckTicks + 1 : 0;
-    return stuckTicks > patience();
+    return stuckTicks > timeout();
   }
 
   /** It grows, so that a recovery that merely takes long is not begun again for ever. */
-  private long patience() {
+  private long timeout() {
     return 3 * settings.timeoutTicks() * (1 + stuck.size());
   }
 
   /** The node beside the manager comes last, so that one death does not take both. */
   private Optional<Heartbeat> best(Configuration configuration) {
     return nodes.alive().stream()
-        .filter(node -> node.holds() && node.life() != configuration.writerLife())
+        .filter(node -> node.holds() && node.incarnation() != configuration.writerIncarnation())
         .min(
             Comparator.comparing((Heartbeat node) -> isDrained(configuration, node))
                 .thenComparing(node -> stuck.lastIndexOf(node.node()))

@@ -74,12 +74,12 @@ final class RocksStore extends RocksRows implements Store {
   }
 
   @Override
-  public boolean hasRoomToShrink() {
+  public boolean hasSpaceToShrink() {
     return takesWrites.getAsBoolean();
   }
 
   void compact() {
-    if (hasRoomToCompact()) {
+    if (hasSpaceToCompact()) {
       erasedBytes.set(0);
       run(RocksDB::compactRange);
     }

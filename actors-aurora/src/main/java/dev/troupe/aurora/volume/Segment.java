@@ -436,11 +436,11 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
 
   private Behavior<Input> onReconfigured(Reconfigured told) {
     Configuration now = told.configuration();
-    if (SegmentLife.isRemoved(id, now)) {
-      return SegmentLife.removing(memory.parts, pages::isWriting);
+    if (SegmentLifecycle.isRemoved(id, now)) {
+      return SegmentLifecycle.removing(memory.parts, pages::isWriting);
     }
     if (now.epoch().annuls(hot.merged())) { // a restart has ended the freeze of its pages
-      return SegmentLife.lost(
+      return SegmentLifecycle.lost(
           memory.parts, "has merged commits that were given up", pages::isWriting);
     }
     memory.configuration = now;

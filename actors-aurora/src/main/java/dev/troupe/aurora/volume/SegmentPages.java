@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SegmentPages {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentPages.class);
-  private static final int MOST_DAMAGED = 64;
-  private static final int MOST_SCANS = 4;
-  private static final int MOST_LINKS = 1024;
+  private static final int MAX_DAMAGED = 64;
+  private static final int MAX_SCANS = 4;
+  private static final int MAX_LINKS = 1024;
 
   /** A read point takes so long from a replica to a segment. */
   private static final int READERS_GRACE_TICKS = 5;
@@ -116,7 +116,7 @@ final class SegmentPages {
     HotLog hot = log.hot;
     List<Link> links = new ArrayList<>();
     Iterator<RedoRecord> rest = hot.between(question.after(), hot.scl());
-    while (rest.hasNext() && links.size() < MOST_LINKS) {
+    while (rest.hasNext() && links.size() < MAX_LINKS) {
       RedoRecord record = rest.next();
       links.add(new Link(record.lsn(), record.previous(), record.ends()));
     }
@@ -198,7 +198,7 @@ final class SegmentPages {
 
   /** A scan that fails has no answer, and its asker turns to another segment. */
   void scan(long from, long since, Consumer<Scan> then) {
-    if (scans >= MOST_SCANS) {
+    if (scans >= MAX_SCANS) {
       return;
     }
     scans++;
@@ -238,7 +238,7 @@ final class SegmentPages {
   }
 
   private void onDamaged(long page) {
-    if (damaged.size() < MOST_DAMAGED && damaged.add(page)) {
+    if (damaged.size() < MAX_DAMAGED && damaged.add(page)) {
       host.meters.damagedPages.increment();
       LOG.warn("Page {} of segment {} is damaged, and is fetched from another segment", page, id);
     }

@@ -25,7 +25,7 @@ record StatusRules(Configuration configuration, Nodes nodes) {
     Optional<InstanceReport> writer =
         nodes
             .alive(configuration.writer())
-            .filter(beat -> beat.life() == configuration.writerLife())
+            .filter(beat -> beat.incarnation() == configuration.writerIncarnation())
             .map(Heartbeat::instance);
     WriterState state = writer.map(this::writerState).orElse(WriterState.AWAY);
     long vdl =
@@ -62,7 +62,7 @@ record StatusRules(Configuration configuration, Nodes nodes) {
   private List<ReplicaStatus> replicas(List<ReplicaStatus> measured, long vdl) {
     List<ReplicaStatus> all = new ArrayList<>();
     for (Heartbeat node : nodes.alive()) {
-      if (node.life() != configuration.writerLife()) {
+      if (node.incarnation() != configuration.writerIncarnation()) {
         boolean following = node.instance().state() == Volume.State.FOLLOWING;
         long lsn = node.instance().vdl();
         long lag = following ? configuration.epoch().recordsBetween(lsn, vdl) : 0;

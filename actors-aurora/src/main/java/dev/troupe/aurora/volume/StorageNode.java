@@ -67,7 +67,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     Identity identity = store.identity().orElseGet(this::format);
     configuration = identity.configuration();
 
-    host.full = !disk.hasRoomToShrink();
+    host.full = !disk.hasSpaceToShrink();
     host.saved = configuration;
     host.disk = identity.disk();
     spawnSaved();
@@ -132,7 +132,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   }
 
   private Behavior<Input> onTick() {
-    host.full = !disk.hasRoomToShrink();
+    host.full = !disk.hasSpaceToShrink();
     if (host.segments.size() >= segments.size()) {
       replayed.clear();
     }
@@ -191,7 +191,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     ActorRef<Segment.Input> actor =
         getContext()
             .spawn(
-                SegmentLife.start(host, store, id, saved, configuration, shared),
+                SegmentLifecycle.start(host, store, id, saved, configuration, shared),
                 "segment-" + id,
                 DispatcherSelector.fromConfig(VolumeSettings.DISPATCHER));
     getContext().watchWith(actor, new Ended(id));
@@ -200,7 +200,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
 
   private Behavior<Input> onEnded(Ended ended) {
     if (segments.remove(ended.segment()) != null
-        && !SegmentLife.isRemoved(ended.segment(), configuration)) {
+        && !SegmentLifecycle.isRemoved(ended.segment(), configuration)) {
       throw new IllegalStateException("segment " + ended.segment() + " has failed");
     }
     ticksToSweep = 2 * host.settings.timeoutTicks();

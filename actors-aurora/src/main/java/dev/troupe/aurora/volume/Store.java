@@ -20,7 +20,7 @@ interface Store {
   void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor);
 
   /** Whether it takes writes at all. The writer stops the growth of the database before that. */
-  boolean hasRoomToShrink();
+  boolean hasSpaceToShrink();
 
   void close();
 }

@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The pages of the database, as one node's engine sees them. Pages are numbered from 0 to {@code
- * Long.MAX_VALUE}; one that holds only zeros takes no room, and one that was never written holds
+ * Long.MAX_VALUE}; one that holds only zeros takes no space, and one that was never written holds
  * zeros. A log sequence number (LSN) names one state of all pages for ever, on every node: a number
  * that was lost with its writer is never given again. The empty volume has the LSN 0.
  *
@@ -80,7 +80,7 @@ public interface Volume {
     default void hasChanged(long bytes) {}
 
     /** The reason that it should add no pages, if any. It may still change and erase pages. */
-    default Optional<String> lackOfRoom() {
+    default Optional<String> lackOfSpace() {
       return Optional.empty();
     }
   }

@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The numbers of the volume's messages, events and stored records, each for life. */
+/** The numbers of the volume's messages, events and stored records, which never change. */
 @InternalApi
 public final class VolumeKryo implements KryoModule {
   @Override

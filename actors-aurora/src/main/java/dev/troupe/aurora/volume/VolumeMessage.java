@@ -190,7 +190,7 @@ interface VolumeMessage extends KryoMessage {
   interface ToManager extends VolumeMessage, Manager.Input {}
 
   /**
-   * A node's sign of life.
+   * A node's heartbeat.
    *
    * @param disk 0 until its store was opened
    * @param holds whether it may have segments and the writer
@@ -199,7 +199,7 @@ interface VolumeMessage extends KryoMessage {
   record Heartbeat(
       String node,
       String zone,
-      long life,
+      long incarnation,
       long volume,
       long version,
       long disk,

@@ -89,11 +89,11 @@ public final class VolumeNode {
     KeptSettings.require(system.settings().config(), "troupe.aurora.volume.journal-plugin");
     ClusterNode node = ClusterNode.get(system);
     List<String> manager = standBy(system);
-    VolumeRoom room = new VolumeRoom(node, ROLE, settings);
+    VolumeSpace space = new VolumeSpace(node, ROLE, settings);
     VolumeNode started =
         new VolumeNode(
-            host(node, settings, node.network()), room::openStore, system::systemActorOf);
-    started.pool.limitGrowth(room::refusal);
+            host(node, settings, node.network()), space::openStore, system::systemActorOf);
+    started.pool.limitGrowth(space::refusal);
     started.actors.addAll(manager);
     node.holdsData(ROLE, holder(admin(system)));
     node.announce(ROLE);

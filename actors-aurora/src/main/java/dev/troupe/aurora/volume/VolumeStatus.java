@@ -48,7 +48,7 @@ public record VolumeStatus(
     /** It fetches records that it has missed. */
     FILLING_HOLES,
     COMPLETE,
-    /** It takes no records, for lack of room. */
+    /** It takes no records, for lack of space. */
     FULL,
     /** The manager does not hear it. */
     AWAY
@@ -91,7 +91,7 @@ public record VolumeStatus(
   /**
    * A node that may hold segments.
    *
-   * @param full whether its disk has too little room
+   * @param full whether its disk has too little space
    */
   public record NodeStatus(
       String name, String zone, boolean alive, boolean drained, boolean full) {}

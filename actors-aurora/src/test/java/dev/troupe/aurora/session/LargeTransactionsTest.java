@@ -54,7 +54,7 @@ class LargeTransactionsTest {
   @BeforeEach
   void fill() {
     aurora.volume.beforeAppend = () -> {};
-    aurora.volume.noRoom = Optional.empty();
+    aurora.volume.noSpace = Optional.empty();
     run(sql, "DROP TABLE IF EXISTS t; VACUUM; CREATE TABLE t(n, text, more)");
     run(sql, numbers(500) + "INSERT INTO t SELECT 0, printf('%0500d', i), zeroblob(1300) FROM c");
   }
@@ -114,7 +114,7 @@ class LargeTransactionsTest {
 
   @Test
   void segmentsThatFillUpGetTheirRoomBack() {
-    beforeStep(new AtomicInteger(3), () -> aurora.volume.noRoom = Optional.of("the cap"));
+    beforeStep(new AtomicInteger(3), () -> aurora.volume.noSpace = Optional.of("the cap"));
     fails(sql.execute("UPDATE t SET n = 1"), Reason.SQL, "disk is full: the cap");
     assertWholeWith(0);
     assertNoStalePages();

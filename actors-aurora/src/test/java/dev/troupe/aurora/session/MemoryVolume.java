@@ -38,7 +38,7 @@ final class MemoryVolume {
   /** Runs before each mini-transaction that has changes. */
   volatile Runnable beforeAppend = () -> {};
 
-  volatile Optional<String> noRoom = Optional.empty();
+  volatile Optional<String> noSpace = Optional.empty();
 
   MemoryVolume(long maxTransactionBytes) {
     this.maxTransactionBytes = maxTransactionBytes;
@@ -146,8 +146,8 @@ final class MemoryVolume {
     }
 
     @Override
-    public Optional<String> lackOfRoom() {
-      return noRoom;
+    public Optional<String> lackOfSpace() {
+      return noSpace;
     }
 
     @Override

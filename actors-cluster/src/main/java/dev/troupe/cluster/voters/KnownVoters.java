@@ -33,7 +33,7 @@ public record KnownVoters(
     Set<String> lineage,
     List<String> met,
     Map<String, Long> generations) {
-  static final int MOST_MET = 1000;
+  static final int MAX_MET = 1000;
 
   /** Among equals the smallest set wins, as the others have probably come to enlarge it. */
   static final Comparator<KnownVoters> BEST_FIRST =
@@ -61,7 +61,7 @@ public record KnownVoters(
         voters,
         groups,
         lineage,
-        all.subList(Math.max(0, all.size() - MOST_MET), all.size()),
+        all.subList(Math.max(0, all.size() - MAX_MET), all.size()),
         generations);
   }
 

@@ -120,7 +120,7 @@ public final class VoterGroups {
                     spec.commandCheck()));
     register(spec.group());
     if (waits) {
-      watch.look();
+      watch.check();
     }
     return client;
   }

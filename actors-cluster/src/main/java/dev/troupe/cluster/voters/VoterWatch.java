@@ -101,12 +101,12 @@ final class VoterWatch {
   private void tick() {
     boolean hurries = !waiting.isEmpty() && concluded == rounds.get();
     if (ticks.incrementAndGet() % TICKS_WHEN_CALM == 0 || hurries) {
-      look();
+      check();
     }
   }
 
   /** Rounds overlap, so that a node which did not listen yet delays no start. */
-  void look() {
+  void check() {
     round(this::whomToAsk);
   }
 

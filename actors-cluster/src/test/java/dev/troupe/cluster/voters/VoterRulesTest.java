@@ -108,7 +108,7 @@ class VoterRulesTest {
 
   @Test
   void theOldestNamesAreForgotten() {
-    List<String> many = IntStream.range(0, KnownVoters.MOST_MET).mapToObj(it -> "w" + it).toList();
+    List<String> many = IntStream.range(0, KnownVoters.MAX_MET).mapToObj(it -> "w" + it).toList();
     assertThat(a.known().meeting(names("W")).meeting(many).met()).isEqualTo(many);
   }
 

@@ -133,7 +133,7 @@ final class CraqWorld extends SimWorld {
     require(hasHadDiskFault(node), "a server fails only with its disk", node);
   }
 
-  /** Of the node's present life. */
+  /** Of the node's present incarnation. */
   Replica replica(String node, int chain) {
     return clients.get(node).host().lease().get().replicas().get(chain);
   }
@@ -187,7 +187,7 @@ final class CraqWorld extends SimWorld {
         now -> now.settled() && now.nodes().stream().filter(NodeStatus::alive).count() == up);
   }
 
-  /** Over all lives of all nodes. */
+  /** Over all incarnations of all nodes. */
   long sum(ToLongFunction<CraqCounters> counter) {
     return meters.stream().map(one -> one.read(null)).mapToLong(counter).sum();
   }

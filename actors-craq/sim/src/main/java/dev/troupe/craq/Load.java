@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 final class Load {
   private static final int HOT_KEYS = 12;
   private static final int KEYS = 72;
-  private static final int MOST_OPEN_WRITES = 3;
+  private static final int MAX_OPEN_WRITES = 3;
   private static final List<Kind> OTHERS =
       List.of(
           Kind.ADD,
@@ -79,7 +79,7 @@ final class Load {
     List<Duration> waiting = open.computeIfAbsent(key, none -> new ArrayList<>());
     waiting.removeIf(begun -> sim.now().minus(begun).toSeconds() >= 3);
     int draw = random.nextInt(18 + OTHERS.size());
-    if (draw < 10 || waiting.size() >= MOST_OPEN_WRITES) {
+    if (draw < 10 || waiting.size() >= MAX_OPEN_WRITES) {
       read(node, key, draw == 0 && waiting.isEmpty());
       return;
     }

@@ -30,7 +30,7 @@ final class SimStore {
   private final List<Change> unflushed = new ArrayList<>();
   private TreeMap<byte[], byte[]> flushed = new TreeMap<>(Arrays::compareUnsigned);
   private TreeMap<byte[], byte[]> rows = new TreeMap<>(flushed);
-  boolean hasRoom = true;
+  boolean hasSpace = true;
   int compactions;
 
   /** A key that no scan can read until it is cleared, or null. */
@@ -138,13 +138,13 @@ final class SimStore {
     }
 
     @Override
-    public boolean hasRoomOnDisk() {
+    public boolean hasSpaceOnDisk() {
       return !files.isFull();
     }
 
     @Override
-    public boolean hasRoom() {
-      return hasRoom && !files.isFull();
+    public boolean hasSpace() {
+      return hasSpace && !files.isFull();
     }
 
     @Override

@@ -258,7 +258,7 @@ class NamedCasesTest extends OneChain {
   @Test
   void aFullDiskRefusesValuesAndEvictsNothing() {
     start("");
-    world.store(member(2)).hasRoom = false;
+    world.store(member(2)).hasSpace = false;
     sim.runFor(Duration.ofMillis(200));
 
     assertThat(world.call(CLIENT, craq -> craq.set(KEY, bytes("1"))).status())

@@ -172,14 +172,14 @@ class OffersTest extends OneChain {
   }
 
   private void readSomewhere() {
-    long least = Math.max(highestRead, counted.size());
+    long min = Math.max(highestRead, counted.size());
     var unused =
         world
             .on(sim.anyNode().name(), craq -> craq.get(KEY))
             .thenAccept(
                 item -> {
                   long read = item.isEmpty() ? -1 : Long.parseLong(text(item));
-                  world.require(read >= least, "no read goes back", read + " after " + least);
+                  world.require(read >= min, "no read goes back", read + " after " + min);
                   highestRead = Math.max(highestRead, read);
                 });
   }

@@ -119,7 +119,7 @@ class RareCasesTest extends OneChain {
     start("");
     SimStore store = world.store(member(1));
     sim.runFor(Duration.ofMillis(200));
-    store.hasRoom = false;
+    store.hasSpace = false;
     sim.runFor(Duration.ofSeconds(1));
     assertThat(store.compactions).isOne();
 
@@ -133,7 +133,7 @@ class RareCasesTest extends OneChain {
   void aFullDiskThatIsReplacedNoLongerRefusesValues() {
     start("");
     String full = member(2);
-    world.store(full).hasRoom = false;
+    world.store(full).hasSpace = false;
     sim.runFor(Duration.ofMillis(200));
 
     world.replaceDisk(full);

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reserves room in the {@link ValueBudget} for a connection's next value. Until there is room the
+ * Reserves space in the {@link ValueBudget} for a connection's next value. Until there is space the
  * value stays in the socket, which slows the client down.
  */
 final class Admission {
@@ -15,29 +15,29 @@ final class Admission {
   private static final int SMALL_BYTES = 4096;
 
   private final ValueBudget budget;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final ScheduledExecutorService loop;
   private final Runnable granted;
   private final Runnable stalled;
   private boolean waiting;
   private int reserved;
 
-  /** Null unless room is reserved for a value that has not arrived. */
+  /** Null unless space is reserved for a value that has not arrived. */
   private Future<?> watch;
 
   /**
    * Both callbacks run on the loop.
    *
-   * @param stalled told if a value takes longer than the patience to arrive, while others wait
+   * @param stalled told if a value takes longer than the timeout to arrive, while others wait
    */
   Admission(
       ValueBudget budget,
-      Duration patience,
+      Duration timeout,
       ScheduledExecutorService loop,
       Runnable granted,
       Runnable stalled) {
     this.budget = budget;
-    this.patienceNanos = patience.toNanos();
+    this.timeoutNanos = timeout.toNanos();
     this.loop = loop;
     this.granted = granted;
     this.stalled = stalled;
@@ -67,7 +67,7 @@ final class Admission {
     if (awaits && reserved > 0 && watch == null) {
       watch =
           loop.scheduleWithFixedDelay(
-              this::onSlow, patienceNanos, patienceNanos, TimeUnit.NANOSECONDS);
+              this::onSlow, timeoutNanos, timeoutNanos, TimeUnit.NANOSECONDS);
     } else if (!awaits && watch != null) {
       watch.cancel(false);
       watch = null;
@@ -80,7 +80,7 @@ final class Admission {
     }
   }
 
-  /** Gives the reserved room back when the stage ends. */
+  /** Gives the reserved space back when the stage ends. */
   void releaseAfter(CompletionStage<?> write) {
     int bytes = reserved;
     if (bytes > 0) {

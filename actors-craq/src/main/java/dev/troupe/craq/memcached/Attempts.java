@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 
 /** Repeats a command of several calls when another client has changed its item between them. */
 final class Attempts {
-  private static final int MOST = 32;
+  private static final int MAX = 32;
 
   private Attempts() {}
 
   /** An attempt that has lost such a race gives null. */
   static <T> CompletionStage<T> untilDecided(Supplier<CompletionStage<T>> attempt) {
-    return run(attempt, MOST);
+    return run(attempt, MAX);
   }
 
   private static <T> CompletionStage<T> run(Supplier<CompletionStage<T>> attempt, int left) {

@@ -169,7 +169,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private void pass() {
     boolean needsBytes = false;
     writeAnswers();
-    while (!ending && hasRoom()) {
+    while (!ending && hasSpace()) {
       next = next != null ? next : parse();
       if (next == null) {
         needsBytes = !admission.isWaiting();
@@ -204,9 +204,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     account();
   }
 
-  private boolean hasRoom() {
-    boolean portHasRoom = running.isEmpty() || buffers.all().bytes() < settings.valueBudgetBytes();
-    return portHasRoom
+  private boolean hasSpace() {
+    boolean portHasSpace = running.isEmpty() || buffers.all().bytes() < settings.valueBudgetBytes();
+    return portHasSpace
         && running.size() < MAX_RUNNING
         && runningBytes < MAX_RUNNING_BYTES
         && takesAnswers();

@@ -35,7 +35,7 @@ final class Running<T> {
         : request.bytes();
   }
 
-  /** The failure or the lack of room that its reply keeps from the client, or null. */
+  /** The failure or the lack of space that its reply keeps from the client, or null. */
   String hiddenError() {
     if (!request.silent()) {
       return null;

@@ -118,7 +118,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
   }
 
   /**
-   * Each third seed has so little room that blocks and locks are evicted all the time, and writes
+   * Each third seed has so little space that blocks and locks are evicted all the time, and writes
    * closed files back soon. The others leave more to reclaim.
    */
   private static WorkstationSettings tuned(WorkstationSettings usual, long seed) {

@@ -140,11 +140,11 @@ final class LockLoad {
   }
 
   private void interruptLater(SimKernel kernel, VfsCall<?> call) {
-    int life = world.sim.node(kernel.name).lives();
+    int incarnation = world.sim.node(kernel.name).lives();
     world.sim.schedule(
         Duration.ofMillis(60),
         () -> {
-          if (world.sim.node(kernel.name).lives() == life) {
+          if (world.sim.node(kernel.name).lives() == incarnation) {
             kernel.inTask(call::interrupt);
           }
         });

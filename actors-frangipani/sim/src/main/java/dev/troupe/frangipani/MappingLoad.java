@@ -108,11 +108,11 @@ final class MappingLoad {
 
     /** The kernel takes its time, and waits for a read or write of the page. */
     void onRecall(VfsCall<Void> done) {
-      int life = world.sim.node(kernel.name).lives();
+      int incarnation = world.sim.node(kernel.name).lives();
       world.sim.schedule(
           Duration.ofMillis(random.nextInt(1, 8)),
           () -> {
-            if (world.sim.node(kernel.name).lives() != life
+            if (world.sim.node(kernel.name).lives() != incarnation
                 || !world.sim.node(kernel.name).isUp()) {
               return;
             } else if (busy || recalling || !kernel.isRunning()) {

@@ -22,7 +22,7 @@ final class NameLoad {
   private static final List<String> NAMES = List.of("a", "b", SimUser.LATIN_1);
   private static final String LABEL = "user.label";
   private static final int MODE = 0700;
-  private static final int MOST_PENDING = 5;
+  private static final int MAX_PENDING = 5;
 
   private final FrangipaniWorld world;
   private final RandomGenerator random;
@@ -44,7 +44,7 @@ final class NameLoad {
 
   void step() {
     SimKernel kernel = any(kernels);
-    if (!kernel.isRunning() || kernel.pending >= MOST_PENDING) {
+    if (!kernel.isRunning() || kernel.pending >= MAX_PENDING) {
       return;
     }
     Name place = anyPlace();

@@ -22,15 +22,15 @@ final class Pollers {
 
   void step() {
     for (String workstation : FrangipaniWorld.WORKSTATIONS) {
-      long least = synced;
+      long min = synced;
       world
           .on(workstation, fs -> fs.stat(PATH, false))
           .thenAccept(
               status ->
                   world.watch.require(
-                      status.size() >= least,
+                      status.size() >= min,
                       "no workstation reads a stale size",
-                      workstation + " sees " + status.size() + " of " + least + " bytes"));
+                      workstation + " sees " + status.size() + " of " + min + " bytes"));
       if (world.sim.random().nextInt(12) == 0) {
         world.on(workstation, this::append);
       }

@@ -156,8 +156,8 @@ final class SimulatedDisk {
    *
    * @param keepsHeader as when a later log is whole
    */
-  void loseCommits(int most, boolean keepsHeader) {
-    int lost = Math.min(most, undo.size());
+  void loseCommits(int max, boolean keepsHeader) {
+    int lost = Math.min(max, undo.size());
     for (int i = 0; i < lost; i++) {
       undo.remove().forEach(this::replace);
     }

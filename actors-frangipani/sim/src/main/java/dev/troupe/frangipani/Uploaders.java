@@ -24,7 +24,7 @@ final class Uploaders {
 
   private final FrangipaniWorld world;
   private final Map<String, Long> judgedLeases = new HashMap<>();
-  private final Map<String, Integer> busyInLife = new HashMap<>();
+  private final Map<String, Integer> busyInIncarnation = new HashMap<>();
 
   Uploaders(FrangipaniWorld world) {
     this.world = world;
@@ -36,8 +36,9 @@ final class Uploaders {
 
   void step() {
     String workstation = any(FrangipaniWorld.WORKSTATIONS);
-    Integer life = world.sim.node(workstation).lives();
-    if (world.sim.node(workstation).isUp() && !life.equals(busyInLife.put(workstation, life))) {
+    Integer incarnation = world.sim.node(workstation).lives();
+    if (world.sim.node(workstation).isUp()
+        && !incarnation.equals(busyInIncarnation.put(workstation, incarnation))) {
       world
           .on(
               workstation,
@@ -45,7 +46,7 @@ final class Uploaders {
                   fs.status()
                       .thenCompose(status -> judgeIfNew(fs, workstation, status.lease()))
                       .thenCompose(judged -> upload(fs, "/" + workstation + "/" + any(NAMES))))
-          .whenComplete((done, failure) -> busyInLife.remove(workstation, life));
+          .whenComplete((done, failure) -> busyInIncarnation.remove(workstation, incarnation));
     }
   }
 

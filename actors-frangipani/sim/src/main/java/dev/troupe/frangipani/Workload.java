@@ -39,11 +39,11 @@ import java.util.stream.IntStream;
 final class Workload {
   private static final int TOPS = 24;
   private static final Duration TIME_PER_TOP = Duration.ofMillis(600);
-  private static final int MOST_UNSYNCED = 3;
+  private static final int MAX_UNSYNCED = 3;
   private static final Set<Reason> UNAVAILABLE =
       EnumSet.of(Reason.TIMED_OUT, Reason.LEASE_LOST, Reason.NO_SPACE);
 
-  private record Station(String name, int life, Unsynced unsynced, List<SimUser> users) {
+  private record Station(String name, int incarnation, Unsynced unsynced, List<SimUser> users) {
     boolean isIdle() {
       return !unsynced.isSyncing() && users.stream().noneMatch(user -> user.busy);
     }
@@ -66,15 +66,15 @@ final class Workload {
   }
 
   private Station station(String name) {
-    int life = sim.node(name).lives();
+    int incarnation = sim.node(name).lives();
     return stations.compute(
         name,
         (same, known) ->
-            known != null && known.life() == life
+            known != null && known.incarnation() == incarnation
                 ? known
                 : new Station(
                     name,
-                    life,
+                    incarnation,
                     new Unsynced(() -> world.watch.leases.lostAt(name)),
                     List.of(new SimUser(), new SimUser())));
   }
@@ -86,9 +86,9 @@ final class Workload {
     if (!sim.node(station.name()).isUp()) {
       return;
     } else if (!station.unsynced().isSyncing()
-        && station.unsynced().changes() > sim.random().nextInt(3 * MOST_UNSYNCED)) {
+        && station.unsynced().changes() > sim.random().nextInt(3 * MAX_UNSYNCED)) {
       sync(station);
-    } else if (!user.busy && station.unsynced().changes() < MOST_UNSYNCED) {
+    } else if (!user.busy && station.unsynced().changes() < MAX_UNSYNCED) {
       perform(station, user, top, draw(user.tagIn(top)));
     }
   }

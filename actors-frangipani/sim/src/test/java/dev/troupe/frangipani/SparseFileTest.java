@@ -113,10 +113,10 @@ class SparseFileTest extends Scene {
   @Test
   void ofTooManyHolesTheShortestCountsAsData() {
     Holes holes = Holes.NONE.with(0, 1);
-    for (int i = 1; i <= Holes.MOST; i++) {
+    for (int i = 1; i <= Holes.MAX; i++) {
       holes = holes.with(3 * i, 3 * i + 2);
     }
     assertThat(holes.contains(0)).isFalse();
-    assertThat(holes.bytesBefore(Layout.MAX_FILE_BYTES)).isEqualTo(2L * Holes.MOST * BLOCK);
+    assertThat(holes.bytesBefore(Layout.MAX_FILE_BYTES)).isEqualTo(2L * Holes.MAX * BLOCK);
   }
 }

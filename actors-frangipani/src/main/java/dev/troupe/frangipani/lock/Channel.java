@@ -46,7 +46,7 @@ final class Channel {
   }
 
   /** Bytes of blocks that the next step may carry. One packet must hold all that is under way. */
-  int roomForBlocks() {
+  int spaceForBlocks() {
     return unsent.size() + unacknowledged.size() < STEPS_WITH_BLOCKS ? BLOCK_BYTES : 0;
   }
 

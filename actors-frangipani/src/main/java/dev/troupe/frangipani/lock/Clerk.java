@@ -60,17 +60,17 @@ public final class Clerk {
 
   final Owner owner;
   final Consumer<Step> toServer;
-  private final int mostLocks;
+  private final int maxLocks;
 
   /** The least recently used first. */
   private final Map<Long, ClerkLock> locks = new LinkedHashMap<>(64, 0.75f, true);
 
   private final Set<ClerkLock> awaitingWriteBack = new LinkedHashSet<>();
 
-  public Clerk(Owner owner, Consumer<Step> toServer, int mostLocks) {
+  public Clerk(Owner owner, Consumer<Step> toServer, int maxLocks) {
     this.owner = owner;
     this.toServer = toServer;
-    this.mostLocks = mostLocks;
+    this.maxLocks = maxLocks;
   }
 
   public State state(long name) {
@@ -171,10 +171,10 @@ public final class Clerk {
 
   /** Gives up the locks that were unused longest, if there are too many. */
   public void trim() {
-    if (locks.size() > mostLocks) {
+    if (locks.size() > maxLocks) {
       locks.values().stream()
           .filter(lock -> lock.state().held.covers(Mode.SHARED))
-          .limit(locks.size() - mostLocks + mostLocks / 8)
+          .limit(locks.size() - maxLocks + maxLocks / 8)
           .toList()
           .forEach(lock -> giveUp(lock.name));
     }

@@ -135,8 +135,8 @@ public final class ClerkSession {
   }
 
   /** Bytes of blocks that the next release may carry. */
-  public int roomForBlocks() {
-    return channel == null ? 0 : channel.roomForBlocks();
+  public int spaceForBlocks() {
+    return channel == null ? 0 : channel.spaceForBlocks();
   }
 
   /** Sends what has gathered. */

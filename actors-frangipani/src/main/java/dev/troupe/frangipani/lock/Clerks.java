@@ -40,7 +40,7 @@ final class Clerks {
    */
   private static final int MOUNTS_PER_FENCE = 1024;
 
-  private static final int MOST_RESERVED_SLOTS = 64;
+  private static final int MAX_RESERVED_SLOTS = 64;
 
   private final class Session {
     final Lease lease;
@@ -214,7 +214,7 @@ final class Clerks {
 
   private void reserveSlots() {
     table.expired().forEach(dead -> reservedSlots.add(dead.slot()));
-    while (reservedSlots.size() > MOST_RESERVED_SLOTS) {
+    while (reservedSlots.size() > MAX_RESERVED_SLOTS) {
       reservedSlots.remove(reservedSlots.iterator().next());
     }
   }
@@ -243,7 +243,7 @@ final class Clerks {
     Session session = byLease.get(lease);
     if (session != null) {
       session.channel.add(
-          step instanceof Grant grant && session.channel.roomForBlocks() == 0
+          step instanceof Grant grant && session.channel.spaceForBlocks() == 0
               ? new Grant(grant.lock(), grant.mode(), grant.alone(), List.of())
               : step);
     }

@@ -8,7 +8,7 @@ import java.nio.file.FileStore;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 
-/** The room on Petal, in bytes of one copy. Each question goes to the servers. */
+/** The space on Petal, in bytes of one copy. Each question goes to the servers. */
 final class PetalFileStore extends FileStore {
   private final FrangipaniFileSystem fileSystem;
 

@@ -74,7 +74,7 @@ final class Transfers {
     return ByteBuffer.allocate((int) Math.min(count, Blocks.SIZE));
   }
 
-  private static ByteBuffer cleared(ByteBuffer buffer, long most) {
-    return buffer.clear().limit((int) Math.min(buffer.capacity(), most));
+  private static ByteBuffer cleared(ByteBuffer buffer, long max) {
+    return buffer.clear().limit((int) Math.min(buffer.capacity(), max));
   }
 }

@@ -55,7 +55,7 @@ final class WatchedDirectory implements WatchKey {
     this.identity = identity;
     this.kinds = kinds;
     this.onSignal = onSignal;
-    seen = look();
+    seen = check();
   }
 
   void watchFor(List<WatchEvent.Kind<?>> wanted) {
@@ -65,7 +65,7 @@ final class WatchedDirectory implements WatchKey {
   void scan() {
     try {
       if (InodeAttributes.Key.of(directory.stat(true)).equals(identity)) {
-        compare(look());
+        compare(check());
       } else {
         onGone();
       }
@@ -78,7 +78,7 @@ final class WatchedDirectory implements WatchKey {
     }
   }
 
-  private Map<Path, FileStatus> look() throws IOException {
+  private Map<Path, FileStatus> check() throws IOException {
     Map<Path, FileStatus> found = new HashMap<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {

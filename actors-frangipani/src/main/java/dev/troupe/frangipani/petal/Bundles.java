@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 
 /** Which parts of the latest {@link Bundle}s are still on their way to a server. */
 final class Bundles {
-  private static final int MOST = 256;
+  private static final int MAX = 256;
 
   private final IntPredicate isMember;
 
@@ -26,7 +26,7 @@ final class Bundles {
     parts.removeIf(part -> part == partition || !isMember.test(part));
     if (parts.isEmpty()) {
       missing.remove(bundle.id());
-    } else if (missing.size() > MOST) {
+    } else if (missing.size() > MAX) {
       missing.remove(missing.keySet().iterator().next());
     }
     return !parts.isEmpty();

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A server's way to its store, in one life. What has queued up while the disk was busy goes as one
- * batch: first all writes, with one sync, then the reads. Callbacks run in the actor.
+ * A server's way to its store, in one incarnation. What has queued up while the disk was busy goes
+ * as one batch: first all writes, with one sync, then the reads. Callbacks run in the actor.
  */
 final class DiskQueue {
   /** Runs on the disk's thread. */

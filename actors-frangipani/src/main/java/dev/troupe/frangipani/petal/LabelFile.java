@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file {@code label}. It is overwritten in place, so it needs no room of a full disk. */
+/** The file {@code label}. It is overwritten in place, so it needs no space of a full disk. */
 final class LabelFile implements AutoCloseable {
   static final String NAME = "label";
 

@@ -71,7 +71,7 @@ final class Liveness {
                 > settings.leastCopies());
   }
 
-  boolean hasRoom(long disk) {
+  boolean hasSpace(long disk) {
     return !byDisk.containsKey(disk)
         || byDisk.get(disk).heartbeat().free() > settings.copyReserve();
   }

@@ -178,7 +178,7 @@ final class Members {
         .map(Server::disk);
   }
 
-  boolean joiningHaveRoom() {
+  boolean joiningHaveSpace() {
     return joining.stream()
         .allMatch(server -> free.get(server.disk()) > epoch.settings.copyReserve());
   }

@@ -37,7 +37,7 @@ final class PartitionClient {
   private long number;
   private Sent reading;
   private Sent writing;
-  long room = Long.MAX_VALUE;
+  long space = Long.MAX_VALUE;
   long used;
 
   PartitionClient(PetalClient client, int partition) {

@@ -34,7 +34,7 @@ public final class PetalClient {
   private PetalMap map = PetalMap.NONE;
   private long lease;
   private long generation = Blocks.LIVE;
-  private long room = Long.MAX_VALUE;
+  private long space = Long.MAX_VALUE;
   private long bundles;
   private boolean unsent;
 
@@ -120,14 +120,14 @@ public final class PetalClient {
   public long available() {
     // A disk with few partitions leaves some of many servers empty.
     List<Long> used = map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
-    return room == Long.MAX_VALUE
-        ? room
-        : room / map.partitions().get(0).replicas().size() * map.up(used).size();
+    return space == Long.MAX_VALUE
+        ? space
+        : space / map.partitions().get(0).replicas().size() * map.up(used).size();
   }
 
   /** Bytes that the fullest server could take when it last answered. */
-  public long room() {
-    return room;
+  public long space() {
+    return space;
   }
 
   /** How long the oldest request has had no answer. */
@@ -172,9 +172,9 @@ public final class PetalClient {
    */
   private void onReply(Reply reply, PartitionClient partition) {
     if (reply.epoch() == map.epoch() && partition.awaits(reply)) {
-      partition.room = reply.room();
+      partition.space = reply.room();
       partition.used = reply.used();
-      room = partitions.stream().mapToLong(each -> each.room).min().orElseThrow();
+      space = partitions.stream().mapToLong(each -> each.space).min().orElseThrow();
       if (reply.outcome() == Outcome.DONE) {
         partition.onDone(reply);
       } else {

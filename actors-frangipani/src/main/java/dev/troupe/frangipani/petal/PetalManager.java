@@ -207,8 +207,8 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
   }
 
   private Effect<PetalMap, PetalMap> revise(PetalMap map) {
-    int least = Math.max(1, Math.min(settings.leastCopies(), servers.getAsInt()));
-    return change(map, PetalRules.revise(map, heard, settings, least, leaves));
+    int min = Math.max(1, Math.min(settings.leastCopies(), servers.getAsInt()));
+    return change(map, PetalRules.revise(map, heard, settings, min, leaves));
   }
 
   private Effect<PetalMap, PetalMap> change(PetalMap map, PetalMap wanted) {

@@ -91,8 +91,9 @@ public record PetalMap(
   long lastEpochOf(long disk) {
     return servers.stream()
         .filter(server -> server.disk() == disk && !server.up())
-        .mapToLong(Server::life)
-        .filter(last -> last > 0 && last <= epoch) // a stored map may have the random life there
+        .mapToLong(Server::incarnation)
+        .filter(
+            last -> last > 0 && last <= epoch) // a stored map may have the random incarnation there
         .findFirst()
         .orElse(epoch);
   }
@@ -105,8 +106,8 @@ public record PetalMap(
     return new PetalMap(epoch, leastCopies, servers, partitions, leases, later, manager);
   }
 
-  PetalMap with(int least, List<Server> known, List<Partition> placed) {
-    return new PetalMap(epoch, least, known, placed, leases, snapshots, manager);
+  PetalMap with(int min, List<Server> known, List<Partition> placed) {
+    return new PetalMap(epoch, min, known, placed, leases, snapshots, manager);
   }
 
   PetalMap next(Address by) {

@@ -20,21 +20,21 @@ final class PetalRules {
       PetalMap map,
       Liveness heard,
       PetalSettings settings,
-      int leastCopies,
+      int minCopies,
       Predicate<String> leaves) {
     List<Server> servers = heard.servers(map);
     List<Long> up = servers.stream().filter(Server::up).map(Server::disk).toList();
     if (map.epoch() == 0) {
       // Blocks without a map: the manager's journal is lost. A new map would have them overwritten.
-      return up.size() < leastCopies || heard.anyHasBlocks()
+      return up.size() < minCopies || heard.anyHasBlocks()
           ? map
-          : map.with(leastCopies, servers, first(up, settings));
+          : map.with(minCopies, servers, first(up, settings));
     }
     // A disk that began on one server goes on serving while its second copy is made.
-    int least =
+    int min =
         map.partitions().stream()
             .mapToInt(partition -> partition.replicas().size())
-            .reduce(leastCopies, Math::min);
+            .reduce(minCopies, Math::min);
     List<Long> staying =
         servers.stream().filter(server -> stays(server, servers, heard)).map(Server::disk).toList();
     List<Long> leaving =
@@ -42,35 +42,30 @@ final class PetalRules {
             .filter(server -> leaves.test(server.address().node()))
             .map(Server::disk)
             .toList();
-    List<Long> drained = drained(map, up, leaving, least);
+    List<Long> drained = drained(map, up, leaving, min);
     List<List<Long>> targets =
         PlacementRules.targets(
             map.partitions(),
             without(staying, drained),
             without(up, drained),
             settings.copies(),
-            least);
+            min);
     List<Partition> partitions =
         IntStream.range(0, targets.size())
             .mapToObj(
                 i ->
-                    move(
-                            map.partitions().get(i),
-                            heard.isSettled(map, i),
-                            targets.get(i),
-                            up,
-                            least)
-                        .joinedOnlyBy(heard::hasRoom))
+                    move(map.partitions().get(i), heard.isSettled(map, i), targets.get(i), up, min)
+                        .joinedOnlyBy(heard::hasSpace))
             .toList();
-    return map.with(least, needed(servers, staying, partitions), partitions)
+    return map.with(min, needed(servers, staying, partitions), partitions)
         .with(snapshots(map, heard));
   }
 
   /** If too many want to leave, those that are empty stay so: they may have been told to go. */
-  private static List<Long> drained(PetalMap map, List<Long> up, List<Long> leaving, int least) {
+  private static List<Long> drained(PetalMap map, List<Long> up, List<Long> leaving, int min) {
     List<Long> holders = map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
     return Stream.of(leaving, without(leaving, holders))
-        .filter(disks -> without(up, disks).size() >= least)
+        .filter(disks -> without(up, disks).size() >= min)
         .findFirst()
         .orElse(List.of());
   }
@@ -105,15 +100,15 @@ final class PetalRules {
 
   /** A server becomes a replica by catching up, and in no other way. */
   private static Partition move(
-      Partition now, boolean caughtUp, List<Long> targets, List<Long> up, int least) {
+      Partition now, boolean caughtUp, List<Long> targets, List<Long> up, int min) {
     SortedSet<Long> replicas = new TreeSet<>(now.replicas());
     if (caughtUp) {
       replicas.addAll(now.joining());
     }
-    if (replicas.stream().filter(up::contains).count() >= least) {
+    if (replicas.stream().filter(up::contains).count() >= min) {
       replicas.retainAll(up);
     }
-    if (targets.size() >= least && up.containsAll(targets) && replicas.containsAll(targets)) {
+    if (targets.size() >= min && up.containsAll(targets) && replicas.containsAll(targets)) {
       replicas.retainAll(targets);
     }
     List<Long> joining =

@@ -29,7 +29,7 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps its partitions of the virtual disk. A store that fails is opened anew, and the server comes
- * back in a new life, as after a crash.
+ * back in a new incarnation, as after a crash.
  */
 @InternalApi
 public final class PetalServer {

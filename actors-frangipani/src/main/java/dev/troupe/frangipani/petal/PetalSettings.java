@@ -20,7 +20,7 @@ public record PetalSettings(
     return keptFree / 4;
   }
 
-  /** Below this a server gets no copies, so that there is still room to delete. */
+  /** Below this a server gets no copies, so that there is still space to delete. */
   long copyReserve() {
     return keptFree / 2;
   }

@@ -89,7 +89,7 @@ final class Primary {
     joining.removeIf(CatchUp::isDone);
     settled = backups.isEmpty() && joining.isEmpty() && sweep.isDone();
     boolean mayServe = serves && epoch.map.snapshots().pending().isEmpty() && !requests.isEmpty();
-    boolean mayCopy = !joining.isEmpty() && !joining.get(0).waits() && members.joiningHaveRoom();
+    boolean mayCopy = !joining.isEmpty() && !joining.get(0).waits() && members.joiningHaveSpace();
     servedLast = mayServe && !(servedLast && (mayCopy || !sweep.isDone()));
     busy = true;
     if (!backups.isEmpty()) {
@@ -136,7 +136,7 @@ final class Primary {
     } else if (epoch.map.leases().isOver(write.lease())) {
       reply(Outcome.LEASE_OVER);
     } else if (!write.puts().isEmpty() && members.free() <= epoch.settings.lastReserve()) {
-      members.confirm(() -> reply(Outcome.NO_SPACE)); // the answers tell when there is room again
+      members.confirm(() -> reply(Outcome.NO_SPACE)); // the answers tell when there is space again
     } else {
       lastWrites.put(request.session(), request.number());
       new Mutation(epoch, partition, members, write, () -> reply(Outcome.DONE)).proceed();
@@ -159,7 +159,7 @@ final class Primary {
   private void reply(Outcome outcome, List<Version> versions, Optional<KeyRange> rest) {
     Request request = requests.remove();
     epoch.waitingBytes -= weight(request);
-    long room = Math.max(0, members.free() - epoch.settings.keptFree());
+    long space = Math.max(0, members.free() - epoch.settings.keptFree());
     epoch.send(
         request.from(),
         new Reply(
@@ -170,7 +170,7 @@ final class Primary {
             outcome,
             versions,
             rest,
-            room,
+            space,
             epoch.used(partition)));
     next();
   }
@@ -184,7 +184,7 @@ final class Primary {
     scrubber.tick();
     if (!busy && !settled) {
       busy = true;
-      members.confirm(this::next); // a joining server may have room again, or need wait no longer
+      members.confirm(this::next); // a joining server may have space again, or need wait no longer
     } else if (!busy && scrubber.isDue()) {
       next();
     }

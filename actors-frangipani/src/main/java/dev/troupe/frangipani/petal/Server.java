@@ -8,12 +8,13 @@ import org.apache.pekko.annotation.InternalApi;
  * A Petal server in the map.
  *
  * @param disk drawn when its folder was made: a node with an empty disk is another server
- * @param life drawn at each start. A server adopts only maps that name its life, so it never
- *     returns to an epoch that it has left. A server that is down has no life, and here stands the
- *     last epoch in which it was up, since this stored record cannot grow
+ * @param incarnation drawn at each start. A server adopts only maps that name its incarnation, so
+ *     it never returns to an epoch that it has left. A server that is down has no incarnation, and
+ *     here stands the last epoch in which it was up, since this stored record cannot grow
  */
 @InternalApi
-public record Server(long disk, long life, Address address, boolean up) implements KryoMessage {
+public record Server(long disk, long incarnation, Address address, boolean up)
+    implements KryoMessage {
   Server down(long lastEpoch) {
     return new Server(disk, lastEpoch, address, false);
   }

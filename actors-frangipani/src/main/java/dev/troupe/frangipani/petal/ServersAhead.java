@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * older copy: its replicas may have missed writes, and as primaries would undo them on the others.
  */
 final class ServersAhead {
-  private final long patience;
+  private final long timeout;
 
   /** The tick of each one's last heartbeat, by node. */
   private final SortedMap<String, Long> heard = new TreeMap<>();
@@ -19,7 +19,7 @@ final class ServersAhead {
   private long lastTickWithout;
 
   ServersAhead(PetalSettings settings) {
-    patience = settings.ticks(settings.downAfter());
+    timeout = settings.ticks(settings.downAfter());
   }
 
   /** Whether this server is ahead. Without any map, {@link PetalRules} guards the blocks. */
@@ -34,7 +34,7 @@ final class ServersAhead {
 
   void tick() {
     tick++;
-    heard.values().removeIf(last -> tick - last > patience);
+    heard.values().removeIf(last -> tick - last > timeout);
     if (heard.isEmpty()) {
       lastTickWithout = tick;
     }
@@ -46,7 +46,7 @@ final class ServersAhead {
 
   /** A manager that has just been replaced hears of later maps too, and must raise no alarm. */
   boolean isLasting() {
-    return tick - lastTickWithout > 2 * patience;
+    return tick - lastTickWithout > 2 * timeout;
   }
 
   List<String> nodes() {

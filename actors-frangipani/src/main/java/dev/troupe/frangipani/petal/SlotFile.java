@@ -84,7 +84,7 @@ public final class SlotFile implements AutoCloseable {
     lowestFree = slot + 1;
     taken.set(slot);
     count++;
-    // The whole slot: a hole would need room of the disk when the slot is used again.
+    // The whole slot: a hole would need space of the disk when the slot is used again.
     write(slot, bytes.length == Blocks.SIZE ? bytes : Arrays.copyOf(bytes, Blocks.SIZE));
     return slot;
   }

@@ -1,7 +1,7 @@
 package dev.troupe.frangipani.petal;
 
 /**
- * The room of the disk, in bytes of one copy.
+ * The space of the disk, in bytes of one copy.
  *
  * @param used by blocks, those that only snapshots need included
  * @param available until the fullest server has only its reserve left

@@ -35,7 +35,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  */
 public final class RescueFolder implements Rescue {
   private static final Path LASTING_TEMP = Path.of("/var/tmp");
-  private static final int MOST_NAMED_LOSSES = 4;
+  private static final int MAX_NAMED_LOSSES = 4;
 
   private record Loss(String cause, List<LostChange> changes) {}
 
@@ -107,7 +107,7 @@ public final class RescueFolder implements Rescue {
           });
     }
     List<String> all = notices.stream().map(Notice::text).toList();
-    int unnamed = Math.max(0, all.size() - MOST_NAMED_LOSSES);
+    int unnamed = Math.max(0, all.size() - MAX_NAMED_LOSSES);
     return String.join("; ", all.subList(unnamed, all.size()))
         + (unnamed == 0 ? "" : "; earlier losses there: " + unnamed);
   }

@@ -17,7 +17,7 @@ final class Connection extends ServerSessionImpl {
 
   /**
    * A session refuses packets a moment before its channels know that it closes. A channel that
-   * sends its exit status or gives back window room in that moment would log the refusal, so the
+   * sends its exit status or gives back window space in that moment would log the refusal, so the
    * packet fails as it does in a closing channel: in its future.
    */
   @Override

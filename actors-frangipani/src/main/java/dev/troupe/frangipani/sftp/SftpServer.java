@@ -261,8 +261,8 @@ public final class SftpServer implements AutoCloseable {
   }
 
   /**
-   * SSH allows lines of text before the server's version (RFC 4253, 4.2). A new socket has room for
-   * one.
+   * SSH allows lines of text before the server's version (RFC 4253, 4.2). A new socket has space
+   * for one.
    */
   private static void refuse(AsynchronousSocketChannel socket, String why)
       throws IOException, InterruptedException {

@@ -26,7 +26,7 @@ abstract class SharedSubsystem extends SftpSubsystem {
 
   /**
    * Standard error shares the channel's window with the answers, and a client that never reads it
-   * never gives that room back. paramiko's least window has 32 KiB.
+   * never gives that space back. paramiko's least window has 32 KiB.
    */
   private static final int NOTICE_BYTES = 16 << 10;
 
@@ -34,7 +34,7 @@ abstract class SharedSubsystem extends SftpSubsystem {
       "this session has had many failures: the causes of further ones are only in the answers";
 
   private IoOutputStream standardError;
-  private int noticeRoom = NOTICE_BYTES;
+  private int noticeSpace = NOTICE_BYTES;
   private String lastNotice = "";
 
   SharedSubsystem(ChannelSession channel, SftpSubsystemConfigurator configurator) {
@@ -93,12 +93,13 @@ abstract class SharedSubsystem extends SftpSubsystem {
    * They have dozens of writes under way, which all fail alike.
    */
   private void notice(String text) throws IOException {
-    if (noticeRoom >= 0 && !text.equals(lastNotice)) {
+    if (noticeSpace >= 0 && !text.equals(lastNotice)) {
       lastNotice = text;
       byte[] line = Failures.line(text);
-      noticeRoom -= line.length;
+      noticeSpace -= line.length;
       standardError
-          .writeBuffer(new ByteArrayBuffer(noticeRoom >= 0 ? line : Failures.line(NO_MORE_NOTICES)))
+          .writeBuffer(
+              new ByteArrayBuffer(noticeSpace >= 0 ? line : Failures.line(NO_MORE_NOTICES)))
           .verify(NOTICE_TIME_LIMIT);
     }
   }

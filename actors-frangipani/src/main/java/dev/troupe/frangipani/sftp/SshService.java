@@ -27,13 +27,13 @@ import org.apache.sshd.sftp.server.SftpSubsystemFactory;
 
 /** SSHD, set up for files alone: no shell, no programs, no forwarding. */
 final class SshService extends SshServer {
-  private static final int MOST_CHANNELS = 10;
+  private static final int MAX_CHANNELS = 10;
 
   /**
    * Of one read or write, so that it fits a packet of OpenSSH. sshfs would take a shortened read
    * for the end of the file.
    */
-  private static final int MOST_BYTES = 255 << 10;
+  private static final int MAX_BYTES = 255 << 10;
 
   private final AsynchronousChannelGroup sockets;
   private final ExecutorService threads;
@@ -102,10 +102,10 @@ final class SshService extends SshServer {
 
   private void limit(SftpSettings settings) {
     CoreModuleProperties.AUTH_TIMEOUT.set(this, settings.loginTimeLimit());
-    CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(this, MOST_CHANNELS);
+    CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(this, MAX_CHANNELS);
     SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(this, settings.maxHandles());
-    SftpModuleProperties.MAX_READDATA_PACKET_LENGTH.set(this, MOST_BYTES);
-    SftpModuleProperties.MAX_WRITEDATA_PACKET_LENGTH.set(this, MOST_BYTES);
+    SftpModuleProperties.MAX_READDATA_PACKET_LENGTH.set(this, MAX_BYTES);
+    SftpModuleProperties.MAX_WRITEDATA_PACKET_LENGTH.set(this, MAX_BYTES);
     CoreModuleProperties.TCP_NODELAY.set(this, true);
     // A mount may be idle for days. The heartbeats let TCP notice a client that is gone.
     CoreModuleProperties.IDLE_TIMEOUT.set(this, Duration.ZERO);

@@ -50,15 +50,16 @@ class EveryFileTest {
   /** Some blocks are in tables; others, and later versions of some, are in the log alone. */
   private void write(boolean crash) throws IOException {
     Path live = dir.resolve(crash ? "live" : "good");
-    for (int life = 0; life < 3; life++) {
+    for (int incarnation = 0; incarnation < 3; incarnation++) {
       try (FolderStore store = FolderStore.open(live)) {
         disk = store.disk();
         for (int i = 0; i < 6; i++) {
-          Version next = version(4L * life + i, written.size() + 1, i % 2 == 0 ? 20_000 : 500);
+          Version next =
+              version(4L * incarnation + i, written.size() + 1, i % 2 == 0 ? 20_000 : 500);
           written.add(next);
           store.write(List.of(next));
         }
-        if (crash && life == 2) {
+        if (crash && incarnation == 2) {
           Folders.copy(live, dir.resolve("good"));
         }
       }

@@ -28,7 +28,7 @@ class FolderStoreTest {
     Random random = new Random(1);
     Map<BlockKey, Version> expected = new TreeMap<>();
     Set<Long> disks = new HashSet<>();
-    for (int life = 0; life < 4; life++) {
+    for (int incarnation = 0; incarnation < 4; incarnation++) {
       try (FolderStore store = FolderStore.open(folder)) {
         disks.add(store.disk());
         for (int i = 0; i < 50; i++) {

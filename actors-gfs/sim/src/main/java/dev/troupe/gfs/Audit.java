@@ -317,7 +317,7 @@ final class Audit {
   /** Reads all files of records. */
   void read(SharedRecords records) {
     for (String path : records.paths()) {
-      int least = records.acknowledged(path);
+      int min = records.acknowledged(path);
       List<String> found =
           ask(
               user ->
@@ -329,7 +329,7 @@ final class Audit {
                             }
                             throw new CompletionException(failure);
                           }));
-      records.read(path, "the auditor", least, found);
+      records.read(path, "the auditor", min, found);
     }
     world.sim.runFor(Duration.ofMillis(1));
   }

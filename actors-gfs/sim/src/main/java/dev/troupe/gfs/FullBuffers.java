@@ -20,7 +20,7 @@ final class FullBuffers {
   private int left;
   private long refused;
 
-  /** The next few pushes find no room. */
+  /** The next few pushes find no space. */
   void strike() {
     left = IN_A_ROW;
   }

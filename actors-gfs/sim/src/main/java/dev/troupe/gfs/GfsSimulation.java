@@ -33,7 +33,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(10);
 
-  private static final int MOST_SERVERS = 200;
+  private static final int MAX_SERVERS = 200;
   private static final Duration QUIET = Duration.ofSeconds(3);
 
   /** {@code keep-deleted} of {@link GfsWorld}. */
@@ -70,8 +70,8 @@ public final class GfsSimulation implements Simulation<CountedReport> {
    * @throws IllegalArgumentException unless it is 5 to 200
    */
   public GfsSimulation withNodes(int nodes) {
-    if (nodes < SERVERS || nodes > MOST_SERVERS) {
-      throw new IllegalArgumentException("must be " + SERVERS + " to " + MOST_SERVERS);
+    if (nodes < SERVERS || nodes > MAX_SERVERS) {
+      throw new IllegalArgumentException("must be " + SERVERS + " to " + MAX_SERVERS);
     }
     return new GfsSimulation(replay, nodes, trace);
   }
@@ -111,10 +111,10 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       SharedRecords records = new SharedRecords(sim);
       Claims claims = new Claims(sim);
       // Not in each run: no disk is lost that has a chunk's only replica.
-      int leastReplicas = seed % 3 == 0 ? 1 : 2;
+      int minReplicas = seed % 3 == 0 ? 1 : 2;
       List<SimUser> users = new ArrayList<>();
       for (String name : names.subList(0, users())) {
-        users.add(new SimUser(world, sim.node(name), PACE, records, claims, leastReplicas));
+        users.add(new SimUser(world, sim.node(name), PACE, records, claims, minReplicas));
       }
       SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
       Optional<SimPackers> packers = packs ? Optional.of(new SimPackers(world)) : Optional.empty();

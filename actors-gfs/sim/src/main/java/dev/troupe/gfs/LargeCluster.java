@@ -168,8 +168,8 @@ public final class LargeCluster {
     Duration repair = sim.now().minus(missing);
     await("the master knows it", this::isWell);
     check();
-    int most = servers.values().stream().mapToInt(one -> one.mostCopies).max().orElseThrow();
-    return new Result(registration, lostParts, repair, copies(), most, longestStep, heapBytes);
+    int max = servers.values().stream().mapToInt(one -> one.maxCopies).max().orElseThrow();
+    return new Result(registration, lostParts, repair, copies(), max, longestStep, heapBytes);
   }
 
   private boolean isWell() {

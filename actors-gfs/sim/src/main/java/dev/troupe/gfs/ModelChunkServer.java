@@ -33,7 +33,7 @@ final class ModelChunkServer {
   }
 
   private static final Duration SYNC = Duration.ofMillis(5);
-  private static final long LIFE = 1;
+  private static final long INCARNATION = 1;
 
   final Address address;
 
@@ -44,7 +44,7 @@ final class ModelChunkServer {
   boolean dead;
 
   /** The most copies that it has read and written at a time. */
-  int mostCopies;
+  int maxCopies;
 
   private final int number;
   private final ModelLayout layout;
@@ -70,12 +70,12 @@ final class ModelChunkServer {
     }
     if (!registered) {
       String rack = "rack" + number % ModelLayout.RACKS;
-      cluster.toMaster(new Register(address, LIFE, rack, -1, false, List.of()));
+      cluster.toMaster(new Register(address, INCARNATION, rack, -1, false, List.of()));
     }
     long used = ModelLayout.CHUNK * (layout.replicasOfAServer() + copied);
     long free = ModelLayout.CHUNK * 3 * layout.replicasOfAServer() - used;
     cluster.toMaster(
-        new Heartbeat(address, LIFE, 0, free, used, List.of(), List.of(), false, List.of()));
+        new Heartbeat(address, INCARNATION, 0, free, used, List.of(), List.of(), false, List.of()));
   }
 
   void take(KryoMessage message) {
@@ -102,7 +102,7 @@ final class ModelChunkServer {
     long upTo = handles.size() < ask.most() ? Long.MAX_VALUE : handles.get(ask.most() - 1);
     List<ReplicaReport> part =
         handles.stream().map(handle -> new ReplicaReport(handle, 1, ModelLayout.CHUNK)).toList();
-    cluster.toMaster(new Report(address.node(), LIFE, ask.round(), ask.after(), upTo, part));
+    cluster.toMaster(new Report(address.node(), INCARNATION, ask.round(), ask.after(), upTo, part));
   }
 
   private void copy(CopyReplica order) {
@@ -121,7 +121,7 @@ final class ModelChunkServer {
 
   private void count(int more) {
     copies += more;
-    mostCopies = Math.max(mostCopies, copies);
+    maxCopies = Math.max(maxCopies, copies);
   }
 
   private void done(ReplicaOrder order) {

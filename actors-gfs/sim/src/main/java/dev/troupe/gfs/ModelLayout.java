@@ -63,7 +63,7 @@ final class ModelLayout {
   }
 
   /** The next handles of a chunkserver, in order. */
-  List<Long> handles(int server, long after, int most) {
+  List<Long> handles(int server, long after, int max) {
     List<Long> handles = new ArrayList<>();
     long first = empty.nextHandle();
     long[] row = new long[REPLICAS];
@@ -75,7 +75,7 @@ final class ModelLayout {
       }
       Arrays.sort(row);
       for (long handle : row) {
-        if (handles.size() == most) {
+        if (handles.size() == max) {
           return handles;
         } else if (handle > after) {
           handles.add(handle);

@@ -21,10 +21,10 @@ import java.util.function.Function;
 
 /** Records the users' calls about objects, and judges each bucket's history as a whole. */
 final class ObjectCalls {
-  private record Open(SimNode node, int life) {}
+  private record Open(SimNode node, int incarnation) {}
 
   /** For each user, since the judge must try the orders of all open calls. */
-  private static final int MOST_OPEN = 5;
+  private static final int MAX_OPEN = 5;
 
   private final Sim sim;
   private final History history = new History();
@@ -94,11 +94,11 @@ final class ObjectCalls {
   }
 
   private static boolean isAlive(Open call) {
-    return call.node.isUp() && call.node.lives() == call.life;
+    return call.node.isUp() && call.node.lives() == call.incarnation;
   }
 
   boolean mayAsk(SimNode node) {
-    return node.isUp() && Collections.frequency(open, new Open(node, node.lives())) < MOST_OPEN;
+    return node.isUp() && Collections.frequency(open, new Open(node, node.lives())) < MAX_OPEN;
   }
 
   void awaitAll() {

@@ -50,7 +50,7 @@ final class ProtocolWatch {
   private final Map<Long, TreeMap<Long, byte[]>> acknowledged = new TreeMap<>();
   private final Map<Order, ReplicaOrder> orders = new HashMap<>();
   private final Map<Holder, Long> shortenedIn = new HashMap<>();
-  private final Map<Order, Integer> copiedInLife = new HashMap<>();
+  private final Map<Order, Integer> copiedInIncarnation = new HashMap<>();
   private final Set<RareCase> reached = EnumSet.noneOf(RareCase.class);
   private final Set<Object> counted = new HashSet<>();
   private final Map<String, Long> counts = new HashMap<>();
@@ -62,26 +62,26 @@ final class ProtocolWatch {
   /** A node's network, seen from here. */
   Network over(SimulatedNetwork network) {
     String node = network.world().nodeName();
-    int life = network.world().life();
-    return new WatchedNetwork(network, (to, message) -> sent(node, life, to, message));
+    int incarnation = network.world().life();
+    return new WatchedNetwork(network, (to, message) -> sent(node, incarnation, to, message));
   }
 
-  private void sent(String node, int life, Address to, KryoMessage message) {
+  private void sent(String node, int incarnation, Address to, KryoMessage message) {
     if (message instanceof Push push) {
       pushed.putIfAbsent(push.data(), push.bytes());
     } else if (message instanceof Write write) {
       writes.put(new Request(write.replyTo().node(), write.replyTo().actor(), write.id()), write);
     } else if (message instanceof Written written) {
       Write write = writes.get(new Request(to.node(), to.actor(), written.id()));
-      acknowledged(node + " in life " + life, write, written.offset());
+      acknowledged(node + " in life " + incarnation, write, written.offset());
     } else if (message instanceof ReplicaOrder order) {
       orders.put(new Order(to.node(), order.id()), order);
       if (order instanceof CopyReplica) {
-        copiedInLife.putIfAbsent(new Order(to.node(), order.id()), Integer.MAX_VALUE);
+        copiedInIncarnation.putIfAbsent(new Order(to.node(), order.id()), Integer.MAX_VALUE);
       }
     } else if (message instanceof ReplicaDone done) {
       done(node, done);
-      noteLateCopy(new Order(node, done.id()), life, done);
+      noteLateCopy(new Order(node, done.id()), incarnation, done);
     } else {
       count(message);
     }
@@ -173,10 +173,11 @@ final class ProtocolWatch {
     }
   }
 
-  private void noteLateCopy(Order order, int life, ReplicaDone done) {
+  private void noteLateCopy(Order order, int incarnation, ReplicaDone done) {
     if (done.refusal() == null) {
-      copiedInLife.replace(order, life);
-    } else if (done.refusal() == Refusal.STALE && copiedInLife.getOrDefault(order, life) < life) {
+      copiedInIncarnation.replace(order, incarnation);
+    } else if (done.refusal() == Refusal.STALE
+        && copiedInIncarnation.getOrDefault(order, incarnation) < incarnation) {
       reach(RareCase.LATE_ORDER_TO_COPY_REFUSED);
     }
   }

@@ -11,7 +11,7 @@ import org.apache.pekko.util.ByteString;
 /**
  * What must hold in a {@link QuotaSimulation}. A limit that never changes is never exceeded. At the
  * end each use is what a walk through the listings counts, a user who deletes everything has all
- * her room back, and a write that is far too long is stopped before its end.
+ * her space back, and a write that is far too long is stopped before its end.
  */
 final class QuotaAudit {
   static final String OUTER = "/a";
@@ -123,7 +123,7 @@ final class QuotaAudit {
         early);
     sim.runFor(Duration.ofMillis(300)); // Its writer drops the draft.
     Throwable full = write((int) OUTER_BYTES / REPLICATION);
-    check(full == null, Rule.ROOM_BACK, full);
+    check(full == null, Rule.SPACE_BACK, full);
   }
 
   /** Returns the failure, or null. */

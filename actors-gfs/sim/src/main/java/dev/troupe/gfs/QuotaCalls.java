@@ -38,13 +38,13 @@ final class QuotaCalls {
     UNDELETE,
     JOB,
     LIMIT,
-    LOOK
+    CHECK
   }
 
-  private record Open(SimNode node, int life) {}
+  private record Open(SimNode node, int incarnation) {}
 
-  private static final int MOST_OPEN = 6;
-  private static final int MOST_BYTES = 9_000;
+  private static final int MAX_OPEN = 6;
+  private static final int MAX_BYTES = 9_000;
   private static final List<String> FOLDERS =
       List.of(OUTER, INNER, CHANGING, "/free", "/free/n", STAGING);
 
@@ -62,7 +62,7 @@ final class QuotaCalls {
 
   void ask(SimNode node) {
     Open call = new Open(node, node.lives());
-    if (!node.isUp() || Collections.frequency(open, call) >= MOST_OPEN) {
+    if (!node.isUp() || Collections.frequency(open, call) >= MAX_OPEN) {
       return;
     }
     // The call draws in its callbacks too, which must not shift the faults.
@@ -102,7 +102,7 @@ final class QuotaCalls {
       case UNDELETE -> undelete(user, random, to);
       case JOB -> job(user, random, STAGING + "-" + number, OUTER + "/" + random.nextInt(6));
       case LIMIT -> gfs.setQuota(CHANGING, random.nextInt(80_000), 1 + random.nextInt(8));
-      case LOOK -> gfs.quotas(INNER).thenApply(audit::withinLimits);
+      case CHECK -> gfs.quotas(INNER).thenApply(audit::withinLimits);
     };
   }
 
@@ -127,7 +127,7 @@ final class QuotaCalls {
 
   private static CompletionStage<FileStatus> write(
       User user, Random random, Sink<ByteString, CompletionStage<FileStatus>> sink) {
-    int bytes = 1 + random.nextInt(random.nextBoolean() ? MOST_BYTES : 1_000);
+    int bytes = 1 + random.nextInt(random.nextBoolean() ? MAX_BYTES : 1_000);
     return Source.single(ByteString.fromArray(new byte[bytes])).runWith(sink, user.system());
   }
 
@@ -165,7 +165,7 @@ final class QuotaCalls {
     String name = kind.name().toLowerCase(Locale.ROOT);
     if (GfsException.isOverQuota(failure)) {
       if (kind == Kind.DELETE) {
-        sim.found(Rule.ROOM_BACK, failure.toString());
+        sim.found(Rule.SPACE_BACK, failure.toString());
       }
       exercised = exercised.plus(Counts.NONE.with(name + " over quota", 1));
     } else if (failure == null && result != null) {
@@ -179,7 +179,7 @@ final class QuotaCalls {
   }
 
   private static boolean isAlive(Open call) {
-    return call.node.isUp() && call.node.lives() == call.life;
+    return call.node.isUp() && call.node.lives() == call.incarnation;
   }
 
   void awaitAll() {

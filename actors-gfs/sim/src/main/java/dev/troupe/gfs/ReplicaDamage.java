@@ -198,8 +198,8 @@ final class ReplicaDamage {
     return isOnOneOf(servers, handle, 0);
   }
 
-  private boolean isOnOneOf(Predicate<String> servers, long handle, long leastVersion) {
-    long highest = leastVersion;
+  private boolean isOnOneOf(Predicate<String> servers, long handle, long minVersion) {
+    long highest = minVersion;
     long elsewhere = 0;
     for (String server : world.servers()) {
       FoundReplica replica = FoundReplica.of(world.sim.node(server).files(), handle);

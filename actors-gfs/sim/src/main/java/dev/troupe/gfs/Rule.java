@@ -23,7 +23,7 @@ final class Rule {
   static final String WITHIN_QUOTA = "a folder stays within its quota";
   static final String RECOUNT = "a quota's use is what its files and folders add up to";
   static final String DELETED_WITHIN_QUOTA = "a folder's deletions stay within its quota";
-  static final String ROOM_BACK = "whoever deletes gets the room back";
+  static final String SPACE_BACK = "whoever deletes gets the room back";
 
   private Rule() {}
 }

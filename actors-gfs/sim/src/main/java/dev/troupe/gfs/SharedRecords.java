@@ -118,9 +118,9 @@ final class SharedRecords {
   /**
    * Judges what a user has read.
    *
-   * @param least how many were acknowledged when it began
+   * @param min how many were acknowledged when it began
    */
-  void read(String path, String reader, int least, List<String> records) {
+  void read(String path, String reader, int min, List<String> records) {
     Log log = log(path);
     if (log.firstRead == null) {
       log.firstRead = records;
@@ -138,7 +138,7 @@ final class SharedRecords {
         sim.found(Rule.RECORDS_ONCE, name(record, path) + " was never appended there");
       }
     }
-    for (String record : log.due.stream().limit(least).toList()) {
+    for (String record : log.due.stream().limit(min).toList()) {
       if (!found.contains(record)) {
         String rule = log.acknowledged.contains(record) ? Rule.RECORDS_ONCE : Rule.READ_STAYS;
         sim.found(rule, name(record, path) + " is not read by " + reader);

@@ -45,9 +45,9 @@ final class SimBalancer {
     moved = end.movedChunks();
     List<ChunkServerUsage> all = audit.ask(user -> user.gfs().usage());
     double used = all.stream().mapToLong(ChunkServerUsage::usedBytes).sum();
-    double mean = used / all.stream().mapToLong(SimBalancer::room).sum();
+    double mean = used / all.stream().mapToLong(SimBalancer::space).sum();
     for (ChunkServerUsage server : all) {
-      double share = mean * room(server);
+      double share = mean * space(server);
       double off = Math.abs(server.usedBytes() - share) - SLACK;
       // Racks may keep the others uneven, and then the master says so.
       if ((end.bytesToMove() == 0 && off > share * PERCENT / 100)
@@ -63,9 +63,9 @@ final class SimBalancer {
   /** A move within a rack costs no chunk a rack, so none that helps may be left. */
   void mustBeEven(
       ChunkServerUsage from, ChunkServerUsage to, double mean, Map<Long, Integer> replication) {
-    double most = mean * room(from) * (100 + PERCENT) / 100 + SLACK;
-    double least = mean * room(to) * (100 - PERCENT) / 100 - SLACK;
-    if (from.usedBytes() <= most && to.usedBytes() >= least) {
+    double max = mean * space(from) * (100 + PERCENT) / 100 + SLACK;
+    double min = mean * space(to) * (100 - PERCENT) / 100 - SLACK;
+    if (from.usedBytes() <= max && to.usedBytes() >= min) {
       return;
     }
     SimFiles files = world.sim.node(from.node()).files();
@@ -74,8 +74,8 @@ final class SimBalancer {
     Map<Long, List<String>> holders = holders(movable);
     for (long handle : movable) {
       int bytes = FoundReplica.of(files, handle).bytes().length;
-      double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);
-      if (bytes == 0 || left <= (double) (to.usedBytes() + bytes) / room(to)) {
+      double left = (double) (from.usedBytes() - bytes - SLACK) / space(from);
+      if (bytes == 0 || left <= (double) (to.usedBytes() + bytes) / space(to)) {
         continue;
       }
       if (holders.get(handle).stream().anyMatch(at -> isEmpty(at, handle))) {
@@ -98,7 +98,7 @@ final class SimBalancer {
         && world.watch.acknowledged(handle).isEmpty();
   }
 
-  private static long room(ChunkServerUsage server) {
+  private static long space(ChunkServerUsage server) {
     return server.usedBytes() + server.freeBytes();
   }
 

@@ -78,7 +78,7 @@ final class SimChunkServers {
         scrubbedOut += now.scrubbing().damaged() - statuses.put(server, now).scrubbing().damaged();
   }
 
-  /** The last one of its last life. */
+  /** The last one of its last incarnation. */
   ChunkServerStatus status(String server) {
     return statuses.getOrDefault(server, ChunkServerStatus.STARTING);
   }

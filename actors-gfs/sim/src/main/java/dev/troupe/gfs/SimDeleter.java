@@ -29,8 +29,8 @@ final class SimDeleter {
   private int rounds;
   private int purged;
 
-  /** The life of the node in which a round is under way; 0 between rounds. */
-  private int life;
+  /** The incarnation of the node in which a round is under way; 0 between rounds. */
+  private int incarnation;
 
   /** What the master's time of day has been since the round's last deletion; it may jump. */
   private long earliestMillis;
@@ -69,14 +69,14 @@ final class SimDeleter {
   }
 
   private boolean isIdle() {
-    return !node.isUp() || life != node.lives();
+    return !node.isUp() || incarnation != node.lives();
   }
 
   private void begin() {
     if (!node.isUp() || !isIdle()) {
       return;
     }
-    life = node.lives();
+    incarnation = node.lives();
     String folder = "/deleter/" + ++rounds;
     Round round = new Round(folder, folder + "/in/file", rounds);
     round.write("first of " + folder, round::delete);
@@ -114,7 +114,7 @@ final class SimDeleter {
             if (why == null) {
               then.run();
             } else {
-              life = 0; // The master has given the draft up.
+              incarnation = 0; // The master has given the draft up.
             }
           });
     }
@@ -124,10 +124,13 @@ final class SimDeleter {
       latestMillis = Long.MIN_VALUE;
       watchClock();
       call(
-          "deletes " + deletedPath, user -> user.gfs().delete(deletedPath, true), null, this::look);
+          "deletes " + deletedPath,
+          user -> user.gfs().delete(deletedPath, true),
+          null,
+          this::check);
     }
 
-    private void look() {
+    private void check() {
       call("looks for " + path, user -> user.gfs().stat(path), Refusal.NOT_FOUND, this::goOn);
     }
 
@@ -156,12 +159,12 @@ final class SimDeleter {
           "undeletes " + path,
           user -> user.gfs().undelete(path),
           Refusal.NOT_FOUND,
-          () -> life = 0);
+          () -> incarnation = 0);
     }
 
     private void onUndeleted(Refusal why) {
       if (why == Refusal.NOT_FOUND && latestMillis - earliestMillis >= keptMillis) {
-        life = 0;
+        incarnation = 0;
         return;
       }
       expect(null, why, "undeleting " + path);
@@ -171,7 +174,7 @@ final class SimDeleter {
           "wants " + replicas + " replicas of " + path,
           user -> user.gfs().setReplication(path, replicas),
           null,
-          () -> life = 0);
+          () -> incarnation = 0);
     }
 
     private <T> void call(
@@ -188,7 +191,7 @@ final class SimDeleter {
     private <T> void call(
         String what, Function<User, CompletionStage<T>> ask, BiConsumer<T, Refusal> onAnswer) {
       world.sim.trace(node.name() + " " + what);
-      int mine = life;
+      int mine = incarnation;
       GfsWorld.on(
           node,
           user ->
@@ -199,7 +202,7 @@ final class SimDeleter {
                           return;
                         }
                         if (Outcome.of(failure) == Outcome.UNKNOWN) {
-                          life = 0;
+                          incarnation = 0;
                         } else {
                           onAnswer.accept(value, Outcome.why(failure));
                         }

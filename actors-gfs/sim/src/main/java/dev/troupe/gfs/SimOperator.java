@@ -22,7 +22,7 @@ final class SimOperator {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** Fewer than most files have replicas. */
-  private static final int LEAST_STAYING = 2;
+  private static final int MIN_STAYING = 2;
 
   private enum Step {
     RETIRING,
@@ -42,7 +42,7 @@ final class SimOperator {
     Step step = Step.RETIRING;
     Retirement told;
 
-    /** The life of the operator's node in which a call is under way; 0 for none. */
+    /** The incarnation of the operator's node in which a call is under way; 0 for none. */
     int callingIn;
 
     Leaver(String server, Duration lingers, boolean returns) {
@@ -72,7 +72,7 @@ final class SimOperator {
     RandomGenerator random = world.sim.random();
     String server = world.servers().get(random.nextInt(world.servers().size()));
     long away = leavers.values().stream().filter(leaver -> leaver.step != Step.STAYS).count();
-    if (leavers.containsKey(server) || world.servers().size() - away <= LEAST_STAYING) {
+    if (leavers.containsKey(server) || world.servers().size() - away <= MIN_STAYING) {
       world.sim.trace("NOBODY RETIRES NOW");
       return;
     }

@@ -37,8 +37,8 @@ final class SimPackers {
   /** Longer than a pack takes to close, to be tried again and to be compacted. */
   private static final Duration SETTLED = Duration.ofSeconds(7);
 
-  private static final int MOST_ROUNDS = 10;
-  private static final int MOST_TREES = 2;
+  private static final int MAX_ROUNDS = 10;
+  private static final int MAX_TREES = 2;
 
   private final GfsWorld world;
   private final Cancellable asking;
@@ -69,7 +69,7 @@ final class SimPackers {
       for (int i = random.nextInt(1, 6); i > 0; i--) {
         put(node, content(random), random.nextBoolean());
       }
-    } else if (kind < 20 && trees < MOST_TREES) {
+    } else if (kind < 20 && trees < MAX_TREES) {
       snapshotAll(node);
     } else {
       String path = List.copyOf(idle.keySet()).get(random.nextInt(idle.size()));
@@ -206,7 +206,7 @@ final class SimPackers {
                     }));
   }
 
-  /** Waits until compaction has ended, which must have given the room of deleted files back. */
+  /** Waits until compaction has ended, which must have given the space of deleted files back. */
   void awaitCompaction(Audit audit) {
     for (int round = 0; ; round++) {
       Set<Long> before = audit.paths().keySet();
@@ -215,7 +215,7 @@ final class SimPackers {
       if (before.equals(audit.paths().keySet())) {
         break;
       }
-      if (round == MOST_ROUNDS) {
+      if (round == MAX_ROUNDS) {
         throw world.sim.failure(Rule.COMPACTED, "compaction does not end");
       }
     }

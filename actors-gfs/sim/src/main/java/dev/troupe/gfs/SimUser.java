@@ -28,13 +28,13 @@ final class SimUser {
   /** A call that has no answer yet. */
   private static final class Call {
     final String what;
-    final int life;
+    final int incarnation;
     final Duration began;
     final Runnable ifUnknown;
 
-    Call(String what, int life, Duration began, Runnable ifUnknown) {
+    Call(String what, int incarnation, Duration began, Runnable ifUnknown) {
       this.what = what;
-      this.life = life;
+      this.incarnation = incarnation;
       this.began = began;
       this.ifUnknown = ifUnknown;
     }
@@ -50,7 +50,7 @@ final class SimUser {
   private final SimNode node;
   private final SharedRecords records;
   private final Claims claims;
-  private final int leastReplicas;
+  private final int minReplicas;
   private final OwnFiles own;
   private final SimSharing sharing;
   private final List<Call> open = new ArrayList<>();
@@ -65,12 +65,12 @@ final class SimUser {
       Duration pace,
       SharedRecords records,
       Claims claims,
-      int leastReplicas) {
+      int minReplicas) {
     this.world = world;
     this.node = node;
     this.records = records;
     this.claims = claims;
-    this.leastReplicas = leastReplicas;
+    this.minReplicas = minReplicas;
     this.own = new OwnFiles("/" + node.name());
     this.sharing = new SimSharing(this, records);
     this.asking = world.sim.events(node.name(), pace, this::ask);
@@ -182,7 +182,7 @@ final class SimUser {
 
   private void giveUpDead() {
     for (Call call : List.copyOf(open)) {
-      if (!node.isUp() || node.lives() != call.life) {
+      if (!node.isUp() || node.lives() != call.incarnation) {
         open.remove(call);
         call.ifUnknown.run();
       }
@@ -209,7 +209,7 @@ final class SimUser {
     long chunk = random.nextInt(12) == 0 ? 160 << 10 : 1L << random.nextInt(10, 13);
     byte[] content = content(chunk, random);
     boolean overwrite = random.nextInt(4) > 0;
-    int replicas = random.nextInt(4) == 0 ? leastReplicas : 0;
+    int replicas = random.nextInt(4) == 0 ? minReplicas : 0;
     WriteOptions options = new WriteOptions(overwrite, replicas, chunk);
     Refusal expected = file.content != null && !overwrite ? Refusal.ALREADY_EXISTS : null;
     String what =
@@ -387,15 +387,15 @@ final class SimUser {
   }
 
   void readRecords(String path) {
-    int least = records.acknowledged(path);
+    int min = records.acknowledged(path);
     call(
         "reads the records of " + path,
         user -> all(user, path),
         (found, why) -> {
-          if (why == null || least > 0) {
+          if (why == null || min > 0) {
             mustBe(null, why, "reads the records of " + path);
           }
-          records.read(path, node.name(), least, found == null ? List.of() : found);
+          records.read(path, node.name(), min, found == null ? List.of() : found);
         },
         () -> {});
   }

@@ -126,11 +126,11 @@ final class ChunkServerSim implements AutoCloseable {
   private void take(SimNodeContext world, GfsMessage message) {
     got.add(message);
     if (message instanceof GfsMessage.Register part && part.last()) {
-      send(world, part.server(), new GfsMessage.Registered(master, part.life()));
+      send(world, part.server(), new GfsMessage.Registered(master, part.incarnation()));
     } else if (message instanceof GfsMessage.Heartbeat beat && answers) {
       GfsMessage seen =
           new GfsMessage.HeartbeatSeen(
-              master, beat.life(), beat.sentNanos(), beat.leases(), garbage, 5_000);
+              master, beat.incarnation(), beat.sentNanos(), beat.leases(), garbage, 5_000);
       send(world, beat.server(), seen);
     }
   }
@@ -214,9 +214,9 @@ final class ChunkServerSim implements AutoCloseable {
     }
   }
 
-  GfsMessage read(String server, long version, long offset, int most) {
+  GfsMessage read(String server, long version, long offset, int max) {
     long id = nextId();
-    tell(server, new GfsMessage.Read(client, id, HANDLE, version, offset, most));
+    tell(server, new GfsMessage.Read(client, id, HANDLE, version, offset, max));
     return answer(id);
   }
 

@@ -370,7 +370,8 @@ class ChunkServerTest {
       var stale = List.of(new ReplicaReport(HANDLE, version - 1, 20));
       world.tell(
           "n3",
-          new HeartbeatSeen(world.master, beat.life(), beat.sentNanos(), List.of(), stale, 60_000));
+          new HeartbeatSeen(
+              world.master, beat.incarnation(), beat.sentNanos(), List.of(), stale, 60_000));
       world.sim.runFor(Duration.ofMillis(20));
       world.sim.node("n3").resume();
       assertThat(world.await(ReplicaDone.class, done -> done.id() == id).refusal()).isNull();

@@ -24,7 +24,7 @@ class LateCopyTest {
     world.close();
   }
 
-  private CopyReplica order(long life) {
+  private CopyReplica order(long incarnation) {
     return new CopyReplica(
         world.master,
         world.nextId(),
@@ -35,7 +35,7 @@ class LateCopyTest {
         2,
         0,
         HANDLE,
-        life);
+        incarnation);
   }
 
   /** Returns n2's life. */
@@ -43,12 +43,13 @@ class LateCopyTest {
     world.begin(1, "n1");
     world.write("n1", 1, world.push(new byte[100], "n1"), 0);
     world.order("n1", new GfsMessage.TakeVersion(world.master, world.nextId(), HANDLE, 2));
-    long life = world.await(Heartbeat.class, beat -> beat.server().node().equals("n2")).life();
-    assertThat(world.order("n2", order(life)).refusal()).isNull();
+    long incarnation =
+        world.await(Heartbeat.class, beat -> beat.server().node().equals("n2")).incarnation();
+    assertThat(world.order("n2", order(incarnation)).refusal()).isNull();
     world.grant(2, 100, "n1", "n2");
     assertThat(world.write("n1", 2, world.push(new byte[10], "n1", "n2"), 100))
         .isInstanceOf(GfsMessage.Written.class);
-    return life;
+    return incarnation;
   }
 
   private void restart() {
@@ -59,22 +60,22 @@ class LateCopyTest {
 
   @Test
   void aChunkserverWithANewDiskRefusesIt() {
-    long life = copyAndAppend();
+    long incarnation = copyAndAppend();
     world.sim.node("n2").crash();
     world.sim.node("n2").files().loseAll();
     restart();
 
-    assertThat(world.order("n2", order(life)).refusal()).isEqualTo(Refusal.STALE);
+    assertThat(world.order("n2", order(incarnation)).refusal()).isEqualTo(Refusal.STALE);
   }
 
   @Test
   void aChunkserverThatHasDiscardedTheReplicaRefusesIt() {
-    long life = copyAndAppend();
+    long incarnation = copyAndAppend();
     world.garbage = List.of(new ReplicaReport(HANDLE, 2, 110));
     world.sim.runFor(Duration.ofSeconds(3));
     assertThat(FoundReplica.of(world.sim.node("n2").files(), HANDLE)).isNull();
 
-    assertThat(world.order("n2", order(life)).refusal()).isEqualTo(Refusal.STALE);
+    assertThat(world.order("n2", order(incarnation)).refusal()).isEqualTo(Refusal.STALE);
   }
 
   @Test

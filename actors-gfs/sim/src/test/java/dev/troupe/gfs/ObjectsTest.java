@@ -198,7 +198,7 @@ class ObjectsTest {
           .isEqualTo(ObjectProblem.BAD_KEY);
     }
     ObjectMetadata large =
-        new ObjectMetadata("", Map.of(), Map.of("a", "x".repeat(ObjectMetadata.MOST_BYTES)));
+        new ObjectMetadata("", Map.of(), Map.of("a", "x".repeat(ObjectMetadata.MAX_BYTES)));
     assertThat(problem(objects -> objects.put(key("a"), Condition.NONE, bytes(1), large)))
         .isEqualTo(ObjectProblem.METADATA_TOO_LARGE);
     Supplier<ObjectMetadata> failing =

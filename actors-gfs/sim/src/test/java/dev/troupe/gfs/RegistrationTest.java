@@ -19,17 +19,17 @@ class RegistrationTest {
       world.order(
           "n1", new GfsMessage.CreateReplica(world.master, world.nextId(), handle, 1, 0, false));
     }
-    long life = world.await(Register.class, part -> true).life();
+    long incarnation = world.await(Register.class, part -> true).incarnation();
     world.answers = false;
     world.sim.runFor(Duration.ofMillis(100));
     world.got.clear();
-    world.tell("n1", new Unknown(world.master, life));
-    return life;
+    world.tell("n1", new Unknown(world.master, incarnation));
+    return incarnation;
   }
 
-  private static List<Long> part(ChunkServerSim world, long life, long after, long upTo) {
+  private static List<Long> part(ChunkServerSim world, long incarnation, long after, long upTo) {
     world.got.removeIf(Report.class::isInstance);
-    world.tell("n1", new ReportWanted(world.master, life, 2, after, 6));
+    world.tell("n1", new ReportWanted(world.master, incarnation, 2, after, 6));
     Report part = world.await(Report.class, any -> true);
     assertThat(List.of(part.after(), part.upTo())).containsExactly(after, upTo);
     return part.replicas().stream().map(ReplicaReport::handle).toList();
@@ -38,13 +38,14 @@ class RegistrationTest {
   @Test
   void itSendsThePartThatIsAskedForAndNoOther() {
     try (ChunkServerSim world = new ChunkServerSim(1, "n1")) {
-      long life = withTenReplicas(world);
+      long incarnation = withTenReplicas(world);
       assertThat(world.await(Register.class, offer -> true).part()).isNegative();
 
-      assertThat(part(world, life, Long.MIN_VALUE, 6)).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
-      world.tell("n1", new Unknown(world.master, life));
-      assertThat(part(world, life, 6, Long.MAX_VALUE)).containsExactly(7L, 8L, 9L, 10L);
-      assertThat(part(world, life, 6, Long.MAX_VALUE)).hasSize(4);
+      assertThat(part(world, incarnation, Long.MIN_VALUE, 6))
+          .containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+      world.tell("n1", new Unknown(world.master, incarnation));
+      assertThat(part(world, incarnation, 6, Long.MAX_VALUE)).containsExactly(7L, 8L, 9L, 10L);
+      assertThat(part(world, incarnation, 6, Long.MAX_VALUE)).hasSize(4);
 
       assertThat(world.all(Register.class, part -> part.part() >= 0)).isEmpty();
     }

@@ -113,7 +113,7 @@ class ReplicaLimitsTest {
 
   @Test
   void aMasterThatHearsOfNoLimitOverfillsNobody() {
-    world.lose((to, message) -> message instanceof GfsMessage.ReplicaRoom);
+    world.lose((to, message) -> message instanceof GfsMessage.ReplicaSpace);
     limit(5, "s3");
     fill(12);
     world.sim.runFor(LIMIT);

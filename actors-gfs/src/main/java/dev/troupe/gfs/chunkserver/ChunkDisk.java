@@ -33,7 +33,7 @@ final class ChunkDisk {
   private static final int SHARE = 6;
 
   /** The largest pack that the settings allow. */
-  private static final long MOST_OVERDRAFT = 16 << 20;
+  private static final long MAX_OVERDRAFT = 16 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChunkDisk.class);
 
@@ -80,7 +80,7 @@ final class ChunkDisk {
   /** Of its replicas. */
   long usedBytes;
 
-  /** The least that it held at an overdraft since it last had room. */
+  /** The least that it held at an overdraft since it last had space. */
   private long overdrawnFrom = Long.MAX_VALUE;
 
   /** See {@link ChunkDisks#choose}. */
@@ -166,7 +166,7 @@ final class ChunkDisk {
         });
   }
 
-  /** Looks whether it works, and how much room it has; once for each heartbeat. */
+  /** Looks whether it works, and how much space it has; once for each heartbeat. */
   void measure() {
     badBeats = measuring || failure != null ? badBeats + 1 : 0;
     if (measuring) {
@@ -183,9 +183,9 @@ final class ChunkDisk {
     return new Room(store.free(), store.freeReplicas());
   }
 
-  private void measured(Room room, Throwable failed) {
+  private void measured(Room space, Throwable failed) {
     if (failed != null || !doubted) {
-      judge(room, failed);
+      judge(space, failed);
       return;
     }
     // The listing of a dead or read-only disk can come from the operating system's cache.
@@ -193,12 +193,12 @@ final class ChunkDisk {
     Callable<Room> probe =
         () -> {
           store.checkWriting();
-          return room;
+          return space;
         };
     new Task<>(probe, this::judge).start();
   }
 
-  private void judge(Room room, Throwable failed) {
+  private void judge(Room space, Throwable failed) {
     measuring = false;
     doubted |= failed != null;
     if (failed != null && failure == null) {
@@ -207,9 +207,9 @@ final class ChunkDisk {
       LOG.info("The folder of chunks {} can be used again", name);
     }
     failure = failed == null ? null : failed.toString();
-    free = failed == null ? Math.max(0, room.bytes() - world.settings.keptFree()) : 0;
+    free = failed == null ? Math.max(0, space.bytes() - world.settings.keptFree()) : 0;
     overdrawnFrom = free > 0 ? Long.MAX_VALUE : overdrawnFrom;
-    freeReplicas = failed == null ? room.replicas() : 0;
+    freeReplicas = failed == null ? space.replicas() : 0;
   }
 
   private void checkpoint() {
@@ -251,8 +251,8 @@ final class ChunkDisk {
     return freeReplicas;
   }
 
-  /** Takes room for bytes that are to be appended; false if there is none. */
-  boolean takeRoom(long bytes) {
+  /** Takes space for bytes that are to be appended; false if there is none. */
+  boolean takeSpace(long bytes) {
     if (bytes > free()) {
       return false;
     }
@@ -261,12 +261,12 @@ final class ChunkDisk {
   }
 
   /**
-   * Lets a compaction go a little beyond the room. Further ones wait until the emptied packs are
+   * Lets a compaction go a little beyond the space. Further ones wait until the emptied packs are
    * gone.
    */
   boolean overdraw(long bytes) {
     overdrawnFrom = Math.min(overdrawnFrom, usedBytes);
-    return isServing() && usedBytes + bytes - overdrawnFrom <= MOST_OVERDRAFT;
+    return isServing() && usedBytes + bytes - overdrawnFrom <= MAX_OVERDRAFT;
   }
 
   /** All its tasks fail, even those that a thread still works on. */

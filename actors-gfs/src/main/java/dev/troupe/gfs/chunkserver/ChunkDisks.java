@@ -86,19 +86,22 @@ final class ChunkDisks {
     if (serving.stream().anyMatch(disk -> disk.badBeats() == 0)) {
       serving.stream().filter(disk -> disk.badBeats() > timeout).forEach(this::giveUp);
     }
-    serving().forEach(duplicates::look);
+    serving().forEach(duplicates::check);
     if (++beats % REOPEN == 0) {
       open(() -> {});
     }
   }
 
-  /** A registration only adds to what a life has told, so the master must see a new life. */
+  /**
+   * A registration only adds to what an incarnation has told, so the master must see a new
+   * incarnation.
+   */
   private void giveUp(ChunkDisk disk) {
     int before = world.replicas.size();
     disk.giveUp();
     world.replicas.values().forEach(replica -> replica.endVersion("a disk of the node has failed"));
     world.replicas.values().removeIf(replica -> replica.disk == disk);
-    world.beginNewLife();
+    world.beginNewIncarnation();
     LOG.error(
         "The disk {} is given up with its {} replicas, which the master makes anew: {}",
         disk.name,
@@ -107,7 +110,7 @@ final class ChunkDisks {
   }
 
   /**
-   * The disk for a new replica; null if none has room. Each gets its share by its free bytes
+   * The disk for a new replica; null if none has space. Each gets its share by its free bytes
    * (smooth weighted round robin), so all are busy and all fill up at the same time.
    */
   ChunkDisk choose(long handle, long bytes) {

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Data that clients have pushed and not yet ordered to be written (§3.2). What was not used for the
- * longest time makes room first; but what has just come is kept, and newcomers are refused, or all
+ * longest time makes space first; but what has just come is kept, and newcomers are refused, or all
  * of them would push for ever.
  */
 final class DataBuffer {
@@ -27,7 +27,7 @@ final class DataBuffer {
     this.keptNanos = keptNanos;
   }
 
-  /** Keeps the data, again if it is here already; false if there is no room for it now. */
+  /** Keeps the data, again if it is here already; false if there is no space for it now. */
   boolean put(DataId id, Piece piece, long nowNanos) {
     take(id, true);
     while (!budget.take(piece.count())) {

@@ -23,7 +23,7 @@ import java.util.List;
 final class Dispatcher {
 
   /** Damaged replicas that one heartbeat tells of; the others follow when these are gone. */
-  private static final int MOST_DAMAGED = 1_000;
+  private static final int MAX_DAMAGED = 1_000;
 
   /** Replicas whose files are looked after with each heartbeat. */
   private static final int INSPECTED = 20;
@@ -105,13 +105,13 @@ final class Dispatcher {
             .map(replica -> replica.handle)
             .toList();
     List<Long> damaged =
-        world.damaged().stream().limit(MOST_DAMAGED).map(replica -> replica.handle).toList();
+        world.damaged().stream().limit(MAX_DAMAGED).map(replica -> replica.handle).toList();
     copies.limits.tellIfShort();
     world.network.sendWithBeat(
         world.master,
         new GfsMessage.Heartbeat(
             world.self,
-            world.life,
+            world.incarnation,
             world.now(),
             world.free(),
             world.disks.usedBytes(),
@@ -136,7 +136,7 @@ final class Dispatcher {
 
   /** Looks after a few replicas, others each time, and after those that were unreadable. */
   void inspect() {
-    rereads.look();
+    rereads.check();
     for (Replica replica : inspected.next(world.replicas)) {
       if (replica.stored() != null && !replica.isDamaged() && !replica.leaving) {
         replica.change(

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class Primary {
 
   /** Mutations under way at once. They share their syncs, so many small ones are quick. */
-  static final int MOST_UNDER_WAY = 1_024;
+  static final int MAX_UNDER_WAY = 1_024;
 
   /** How many of them are repeated at once to a secondary that does not answer. */
   private static final int REPEATED = 32;
@@ -117,7 +117,7 @@ final class Primary {
   // ---- Clients ----
 
   void write(Write write) {
-    if (write.early() && lacksData(write) && early.size() < MOST_UNDER_WAY) {
+    if (write.early() && lacksData(write) && early.size() < MAX_UNDER_WAY) {
       early.add(new Early(write, world.now()));
       world.lackData.add(replica.handle);
       world.roles.appending(replica);
@@ -172,7 +172,7 @@ final class Primary {
       // Looked at once, here: each replica would have bytes that nobody can read.
       world.buffer.take(write.data(), true);
       refuse(write, Refusal.NO_DATA, "the data does not fit its checksums");
-    } else if (underWay.size() >= MOST_UNDER_WAY) {
+    } else if (underWay.size() >= MAX_UNDER_WAY) {
       refuse(write, Refusal.BUSY, "too much is being written to this chunk");
     } else {
       judge(write, piece);
@@ -202,7 +202,7 @@ final class Primary {
   }
 
   private void append(Write write, Piece piece) {
-    if (!replica.takeRoom(piece.count())) {
+    if (!replica.takeSpace(piece.count())) {
       refuse(write, Refusal.NO_ROOM, World.FULL);
       return;
     }
@@ -213,7 +213,7 @@ final class Primary {
   }
 
   private void pad(Write write, long zeros) {
-    if (replica.takeRoom(zeros)) {
+    if (replica.takeSpace(zeros)) {
       order(write, null, null, zeros, PrimaryRules.zeros(zeros));
     } else {
       refuse(write, Refusal.NO_ROOM, World.FULL);
@@ -271,7 +271,7 @@ final class Primary {
             mutation.offset,
             mutation.data,
             mutation.zeros,
-            world.life));
+            world.incarnation));
   }
 
   private void written(long upTo, Refusal refusal) {
@@ -284,7 +284,8 @@ final class Primary {
 
   void applied(Applied answer) {
     for (PrimaryFollower secondary : secondaries) {
-      if (secondary.address.node().equals(answer.server()) && answer.life() == world.life) {
+      if (secondary.address.node().equals(answer.server())
+          && answer.incarnation() == world.incarnation) {
         applied(secondary, answer);
         return;
       }

@@ -31,7 +31,7 @@ final class Registering extends State {
   @Override
   void tellMaster() {
     if (dispatcher.reports.offer()) {
-      dispatcher.heartbeat(); // A master that knows this life goes on extending its leases.
+      dispatcher.heartbeat(); // A master that knows this incarnation goes on extending its leases.
     }
   }
 

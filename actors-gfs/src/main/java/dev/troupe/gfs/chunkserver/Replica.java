@@ -82,9 +82,9 @@ final class Replica {
     tail = length;
   }
 
-  /** Takes room on its disk for bytes that are to be appended; false if there is none. */
-  boolean takeRoom(long bytes) {
-    return disk.takeRoom(bytes) || (mayOverdraw && disk.overdraw(bytes));
+  /** Takes space on its disk for bytes that are to be appended; false if there is none. */
+  boolean takeSpace(long bytes) {
+    return disk.takeSpace(bytes) || (mayOverdraw && disk.overdraw(bytes));
   }
 
   /** Whether nothing is on its way to the disk. */

@@ -66,7 +66,7 @@ final class ReplicaCopies {
    */
   private boolean mayHaveBeenMade(CopyReplica order, Replica known) {
     return (known != null && known.version == order.version())
-        || (order.life() != 0 && order.life() != world.life)
+        || (order.incarnation() != 0 && order.incarnation() != world.incarnation)
         || made.contains(new Made(order.handle(), order.version()));
   }
 
@@ -79,7 +79,7 @@ final class ReplicaCopies {
   /** A copy replaces an older replica by a rename, so it goes to the same disk. */
   private void start(CopyReplica order, ChunkDisk disk) {
     if (world.draining || disk == null || disk.free() < order.length()) {
-      refuse(order, Refusal.NO_ROOM, limits.whyNoRoom());
+      refuse(order, Refusal.NO_ROOM, limits.whyNoSpace());
       return;
     }
     ReplicaCopy begun = new ReplicaCopy(world, this, disk, order);

@@ -27,7 +27,7 @@ final class ReplicaCopy {
   private static final long REPEAT = Duration.ofSeconds(2).toNanos();
 
   /** A copy that has not come forward for so long is given up; the master asks for another. */
-  private static final long PATIENCE = Duration.ofSeconds(20).toNanos();
+  private static final long TIMEOUT = Duration.ofSeconds(20).toNanos();
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
@@ -194,7 +194,7 @@ final class ReplicaCopy {
   private void write(Part part) {
     working = true;
     Piece piece = Piece.of(part.bytes, Checksums.ofBlocks(part.bytes, part.count));
-    boolean room = disk.takeRoom(part.count);
+    boolean space = disk.takeSpace(part.count);
     disk.run(
         () -> {
           target.append(List.of(piece));
@@ -205,7 +205,7 @@ final class ReplicaCopy {
           written += part.count;
           worked(failure);
         });
-    if (!room) {
+    if (!space) {
       giveUp(Refusal.NO_ROOM, World.FULL, () -> {});
     }
   }
@@ -297,7 +297,7 @@ final class ReplicaCopy {
       return;
     }
     long now = world.now();
-    if (now - forwardAt > PATIENCE) {
+    if (now - forwardAt > TIMEOUT) {
       giveUp(Refusal.FAILED, "the other chunkserver does not answer", () -> {});
       return;
     }

@@ -46,12 +46,12 @@ final class ReplicaDuplicates {
   }
 
   /** Goes on with some duplicates of a disk. */
-  void look(ChunkDisk disk) {
+  void check(ChunkDisk disk) {
     List<Replica> some = disk.duplicates.values().stream().limit(AT_ONCE).toList();
-    some.stream().filter(Replica::isIdle).forEach(this::look);
+    some.stream().filter(Replica::isIdle).forEach(this::check);
   }
 
-  private void look(Replica duplicate) {
+  private void check(Replica duplicate) {
     ChunkDisk disk = duplicate.disk;
     if (duplicate.stored() == null) {
       disk.duplicates.remove(duplicate.handle);

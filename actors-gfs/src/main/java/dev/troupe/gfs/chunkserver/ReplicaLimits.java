@@ -1,7 +1,7 @@
 package dev.troupe.gfs.chunkserver;
 
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.GfsMessage.ReplicaRoom;
+import dev.troupe.gfs.GfsMessage.ReplicaSpace;
 import java.util.Locale;
 
 /** Bounds the number of a chunkserver's replicas, each of which takes heap and inodes. */
@@ -14,7 +14,7 @@ final class ReplicaLimits {
     this.copies = copies;
   }
 
-  /** The disk for a new replica; null if there is no room for it. */
+  /** The disk for a new replica; null if there is no space for it. */
   ChunkDisk choose(long handle, long bytes) {
     return freeInHeap() > 0 ? world.disks.choose(handle, bytes) : null;
   }
@@ -24,21 +24,22 @@ final class ReplicaLimits {
     return Math.min(freeInHeap(), world.disks.freeReplicas());
   }
 
-  /** A chunkserver with plenty of room says nothing. */
+  /** A chunkserver with plenty of space says nothing. */
   void tellIfShort() {
     if (GfsLimits.isShort(world.replicas.size(), free())) {
-      world.send(world.master, new ReplicaRoom(world.self.node(), world.life, free(), limit()));
+      world.send(
+          world.master, new ReplicaSpace(world.self.node(), world.incarnation, free(), limit()));
     }
   }
 
   /** Why no new replica comes here. */
-  String whyNoRoom() {
+  String whyNoSpace() {
     return world.draining ? "the node is about to go" : free() == 0 ? limit() : World.FULL;
   }
 
   private int freeInHeap() {
-    int most = world.settings.storage().maxReplicas();
-    return Math.max(0, most - world.replicas.size() - copies.count());
+    int max = world.settings.storage().maxReplicas();
+    return Math.max(0, max - world.replicas.size() - copies.count());
   }
 
   private String limit() {

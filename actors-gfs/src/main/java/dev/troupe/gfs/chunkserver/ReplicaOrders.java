@@ -84,7 +84,8 @@ final class ReplicaOrders {
       refuse(order, known.tail(), Refusal.STALE, "a replica of this handle has bytes already");
     } else if (known != null) {
       takeVersion(order, known);
-    } else if ((order.life() != 0 && order.life() != world.life) || created.contains(order)) {
+    } else if ((order.incarnation() != 0 && order.incarnation() != world.incarnation)
+        || created.contains(order)) {
       refuse(order, 0, Refusal.STALE, "the replica may have been made and lost since this order");
     } else {
       make(order, world.draining ? null : diskFor(order));
@@ -92,15 +93,15 @@ final class ReplicaOrders {
   }
 
   private ChunkDisk diskFor(CreateReplica order) {
-    ChunkDisk withRoom = copies.limits.choose(order.handle(), 0);
-    return withRoom == null && order.mayOverdraw() && copies.limits.free() > 0
+    ChunkDisk withSpace = copies.limits.choose(order.handle(), 0);
+    return withSpace == null && order.mayOverdraw() && copies.limits.free() > 0
         ? world.disks.chooseAmongFull(order.handle())
-        : withRoom;
+        : withSpace;
   }
 
   private void make(CreateReplica order, ChunkDisk disk) {
     if (disk == null) {
-      refuse(order, 0, Refusal.NO_ROOM, copies.limits.whyNoRoom());
+      refuse(order, 0, Refusal.NO_ROOM, copies.limits.whyNoSpace());
       return;
     }
     Replica made = new Replica(world, disk, order.handle(), order.version());

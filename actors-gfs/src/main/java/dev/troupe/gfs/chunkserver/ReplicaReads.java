@@ -48,9 +48,9 @@ final class ReplicaReads {
   }
 
   private void read(Read read, ChunkDisk disk, StoredReplica stored) {
-    int most = Math.min(read.most(), GfsLimits.PIECE);
+    int max = Math.min(read.most(), GfsLimits.PIECE);
     // Whole blocks are read, whatever is asked for.
-    long bytes = most == 0 ? 0 : most + 2L * GfsLimits.BLOCK;
+    long bytes = max == 0 ? 0 : max + 2L * GfsLimits.BLOCK;
     if (!world.budget.take(bytes)) {
       refuse(read, Refusal.BUSY, "too much is being read and written");
       return;
@@ -58,16 +58,16 @@ final class ReplicaReads {
     boolean torn = stored.isTorn();
     // A reader on this node gets the array that is verified here.
     boolean byReader =
-        read.verifies() && most > 0 && !read.replyTo().node().equals(world.self.node());
+        read.verifies() && max > 0 && !read.replyTo().node().equals(world.self.node());
     disk.run(
         () -> {
           LocalReplica local =
-              read.opensFiles() ? stored.forLocalReader(read.offset() + most) : null;
+              read.opensFiles() ? stored.forLocalReader(read.offset() + max) : null;
           if (local != null) {
             return new Result(local, null, null);
           }
-          Unverified part = byReader ? stored.readUnverified(read.offset(), most) : null;
-          return new Result(null, part, part == null ? stored.read(read.offset(), most) : null);
+          Unverified part = byReader ? stored.readUnverified(read.offset(), max) : null;
+          return new Result(null, part, part == null ? stored.read(read.offset(), max) : null);
         },
         (result, failure) -> {
           world.budget.give(bytes);

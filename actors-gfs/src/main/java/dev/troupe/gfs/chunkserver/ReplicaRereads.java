@@ -35,7 +35,7 @@ final class ReplicaRereads {
   }
 
   /** Looks which replicas are unreadable, and reads those whose turn it is. */
-  void look() {
+  void check() {
     Map<Long, Turn> known = turns;
     turns = new TreeMap<>();
     for (Replica replica : world.damaged()) {

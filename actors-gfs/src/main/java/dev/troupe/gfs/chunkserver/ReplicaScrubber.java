@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class ReplicaScrubber {
 
   /** A read counts as at least so many bytes, since a small replica costs its seeks too. */
-  private static final int LEAST_COST = GfsLimits.BLOCK;
+  private static final int MIN_COST = GfsLimits.BLOCK;
 
   /** Heartbeats between two writes of the cursor. */
   private static final int SAVE = 10;
@@ -136,7 +136,7 @@ final class ReplicaScrubber {
           world.budget.give(GfsLimits.PIECE);
           boolean good = refusal == null && replica.stored() != null && !replica.isDamaged();
           long read = good ? Math.min(GfsLimits.PIECE, Math.max(0, replica.tail() - from)) : 0;
-          allowance -= Math.max(LEAST_COST, read);
+          allowance -= Math.max(MIN_COST, read);
           bytes += read;
           damaged += wasGood && refusal == Refusal.DAMAGED ? 1 : 0;
           offset = from + GfsLimits.PIECE;

@@ -89,7 +89,7 @@ final class ReplicaWrites {
     if (replica.secondary == null) {
       replica.secondary = new Secondary(world, replica, order);
     }
-    if (replica.secondary.life == order.life()) {
+    if (replica.secondary.incarnation == order.incarnation()) {
       replica.secondary.apply(order);
     } else {
       refuse(order);
@@ -105,7 +105,7 @@ final class ReplicaWrites {
             order.version(),
             order.serial(),
             Refusal.STALE,
-            order.life()));
+            order.incarnation()));
   }
 
   void applied(Applied answer) {

@@ -32,25 +32,26 @@ final class Reports {
     }
     world.send(
         world.master,
-        new Register(world.self, world.life, world.settings.rack(), many ? -round : 0, !many, few));
+        new Register(
+            world.self, world.incarnation, world.settings.rack(), many ? -round : 0, !many, few));
     return many;
   }
 
   void wanted(ReportWanted ask) {
-    if (ask.life() == world.life && ask.most() > 0) {
+    if (ask.incarnation() == world.incarnation && ask.most() > 0) {
       List<ReplicaReport> part = new ArrayList<>();
       long upTo = collect(ask.after(), Math.min(GfsLimits.REPORT_PART, ask.most()), part);
       world.send(
           ask.master(),
-          new Report(world.self.node(), world.life, ask.round(), ask.after(), upTo, part));
+          new Report(world.self.node(), world.incarnation, ask.round(), ask.after(), upTo, part));
     }
   }
 
   /** Returns the last handle of the part, or {@code Long.MAX_VALUE} if none follows. */
-  private long collect(long after, int most, List<ReplicaReport> part) {
+  private long collect(long after, int max, List<ReplicaReport> part) {
     for (Replica replica : world.replicas.tailMap(after, false).values()) {
-      if (part.size() == most) {
-        return part.get(most - 1).handle();
+      if (part.size() == max) {
+        return part.get(max - 1).handle();
       }
       // One whose log is damaged has version 0: stale for the master, who has it deleted.
       if (replica.stored() != null && !replica.leaving) {

@@ -16,7 +16,7 @@ final class Secondary {
   final long version;
 
   /** Of the one primary that this version has. */
-  final long life;
+  final long incarnation;
 
   private final World world;
   private final Replica replica;
@@ -35,7 +35,7 @@ final class Secondary {
     this.world = world;
     this.replica = replica;
     this.version = first.version();
-    this.life = first.life();
+    this.incarnation = first.incarnation();
     this.primary = first.replyTo();
   }
 
@@ -43,7 +43,7 @@ final class Secondary {
     if (order.serial() <= applied) {
       owesAnswer = true;
       tellPrimary();
-    } else if ((next == 0 || order.serial() >= next) && waiting.size() < Primary.MOST_UNDER_WAY) {
+    } else if ((next == 0 || order.serial() >= next) && waiting.size() < Primary.MAX_UNDER_WAY) {
       boolean repeated = waiting.put(order.serial(), order) != null;
       goOn();
       // At first it may still be on its way along the chain.
@@ -81,7 +81,7 @@ final class Secondary {
   private void append(Apply order) {
     Piece piece = order.data() == null ? null : world.buffer.get(order.data());
     long bytes = piece == null ? order.zeros() : piece.count();
-    if (!replica.takeRoom(bytes)) {
+    if (!replica.takeSpace(bytes)) {
       refuse(order.serial(), Refusal.NO_ROOM);
       return;
     }
@@ -124,6 +124,7 @@ final class Secondary {
 
   private void answer(long serial, Refusal refusal) {
     world.send(
-        primary, new Applied(world.self.node(), replica.handle, version, serial, refusal, life));
+        primary,
+        new Applied(world.self.node(), replica.handle, version, serial, refusal, incarnation));
   }
 }

@@ -91,15 +91,17 @@ abstract class State extends AbstractBehavior<Input> {
       }
       world.master = found.master();
       return new Registering(this).begin();
-    } else if (message instanceof Registered answer && isOurs(answer.master(), answer.life())) {
+    } else if (message instanceof Registered answer
+        && isOurs(answer.master(), answer.incarnation())) {
       return registered();
-    } else if (message instanceof Unknown answer && answer.life() == world.life) {
+    } else if (message instanceof Unknown answer && answer.incarnation() == world.incarnation) {
       if (answer.master().equals(world.master)) {
         return unknown();
       }
       world.master = answer.master();
       return new Registering(this).begin();
-    } else if (message instanceof HeartbeatSeen answer && isOurs(answer.master(), answer.life())) {
+    } else if (message instanceof HeartbeatSeen answer
+        && isOurs(answer.master(), answer.incarnation())) {
       dispatcher.seen(answer);
       heartbeatAnswered();
       return this;
@@ -109,15 +111,17 @@ abstract class State extends AbstractBehavior<Input> {
   }
 
   /** A master that was replaced has nothing to say any more. */
-  private boolean isOurs(Address master, long life) {
-    return life == world.life && world.master != null && master.node().equals(world.master.node());
+  private boolean isOurs(Address master, long incarnation) {
+    return incarnation == world.incarnation
+        && world.master != null
+        && master.node().equals(world.master.node());
   }
 
   Behavior<Input> registered() {
     return this;
   }
 
-  /** The master does not know this life. */
+  /** The master does not know this incarnation. */
   Behavior<Input> unknown() {
     return new Registering(this).begin();
   }

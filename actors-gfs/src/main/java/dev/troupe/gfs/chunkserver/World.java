@@ -47,7 +47,7 @@ final class World {
       "the disk has no room for GFS; see troupe.disk.kept-free and troupe.disk.max-bytes";
 
   /** How many mutations are remembered, for clients that repeat themselves; some seconds' worth. */
-  private static final int MOST_MUTATED = 16_384;
+  private static final int MAX_MUTATED = 16_384;
 
   final ChunkServerSettings settings;
   final Network network;
@@ -55,7 +55,7 @@ final class World {
   final Address self;
 
   /** Drawn at each start, and when a disk is given up, so that the master forgets what it knew. */
-  long life;
+  long incarnation;
 
   final ChunkDisks disks;
   final ReplicaRoles roles = new ReplicaRoles(this);
@@ -75,7 +75,7 @@ final class World {
       new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Mutated, Long> eldest) {
-          return size() > MOST_MUTATED;
+          return size() > MAX_MUTATED;
         }
       };
 
@@ -118,7 +118,7 @@ final class World {
     this.clock = clock;
     this.self = self;
     this.random = random;
-    this.life = random.nextLong();
+    this.incarnation = random.nextLong();
     this.disks = new ChunkDisks(this, folders);
     this.disk = disk;
     this.budget = new Budget(settings.memory());
@@ -154,8 +154,8 @@ final class World {
   }
 
   /** From now on it is another chunkserver to the master, as after a restart. */
-  void beginNewLife() {
-    life = random.nextLong();
+  void beginNewIncarnation() {
+    incarnation = random.nextLong();
     mustRegister = true;
   }
 

@@ -10,7 +10,7 @@ package dev.troupe.gfs.client;
  */
 final class AppendGathering {
 
-  static final int MOST_SKIPPED = 1_024;
+  static final int MAX_SKIPPED = 1_024;
 
   private int expected;
   private long untilNanos;
@@ -52,7 +52,7 @@ final class AppendGathering {
       return false;
     }
     expected = 0;
-    skipped = Math.min(MOST_SKIPPED, 2 * skipped + 1);
+    skipped = Math.min(MAX_SKIPPED, 2 * skipped + 1);
     toSkip = skipped;
     return true;
   }

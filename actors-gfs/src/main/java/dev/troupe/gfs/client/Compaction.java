@@ -39,7 +39,7 @@ public final class Compaction {
   }
 
   /** Files in one request to the master, so that other clients hardly wait for it. */
-  private static final int MOST_MOVED = 500;
+  private static final int MAX_MOVED = 500;
 
   private static final String WHAT = "the compaction of packs";
 
@@ -70,7 +70,7 @@ public final class Compaction {
     Span span = null;
     for (PackContent.File file : pack.files()) {
       if (span == null
-          || span.files.size() == MOST_MOVED
+          || span.files.size() == MAX_MOVED
           || file.range().end() - span.first().offset() > GfsLimits.PIECE) {
         span = new Span(new ArrayList<>(), new ArrayList<>());
         unread.add(span);

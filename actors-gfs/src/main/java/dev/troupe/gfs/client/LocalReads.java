@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 final class LocalReads {
 
   /** For fewer bytes, the checksums of a whole chunk are not worth fetching. */
-  private static final int LEAST = 4 * GfsLimits.BLOCK;
+  private static final int MIN = 4 * GfsLimits.BLOCK;
 
   /** With chunks of 64 MiB, their checksums take 1 MiB. */
-  private static final int MOST_KNOWN = 256;
+  private static final int MAX_KNOWN = 256;
 
   /** After a file could not be read, its chunkserver is asked for the bytes for so long. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -53,7 +53,7 @@ final class LocalReads {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Key, LocalReplica> eldest) {
-          return size() > MOST_KNOWN;
+          return size() > MAX_KNOWN;
         }
       };
 
@@ -74,7 +74,7 @@ final class LocalReads {
   boolean suits(Address server, ReadPieces.Piece piece) {
     long wanted = piece.scan() == null ? piece.most() : piece.scan().wanted();
     hanging &= underWay.get() > 0;
-    if (hanging || !world.settings().localReads() || !piece.whole() || wanted < LEAST) {
+    if (hanging || !world.settings().localReads() || !piece.whole() || wanted < MIN) {
       return false;
     }
     Long until = pausedUntil.get(server.node());

@@ -28,7 +28,7 @@ final class PackWriter {
   private static final String WHAT = "a pack of small files";
 
   /** So many times {@code server-wait} are enough to go on without a silent chunkserver. */
-  private static final int PATIENCE = 3;
+  private static final int TIMEOUT = 3;
 
   private record Item(
       byte[] bytes, WriteOptions options, Consumer<PackRange> onPacked, Runnable otherwise) {}
@@ -195,7 +195,7 @@ final class PackWriter {
     step = mine;
     calls.await(
         mine,
-        sessions.world().settings().serverWait().multipliedBy(PATIENCE),
+        sessions.world().settings().serverWait().multipliedBy(TIMEOUT),
         new Calls.Call() {
           @Override
           public void onAnswer(Answer answer) {}

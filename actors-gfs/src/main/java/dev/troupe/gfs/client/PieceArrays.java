@@ -11,9 +11,9 @@ import java.util.concurrent.LinkedBlockingDeque;
  */
 final class PieceArrays {
   /** What four readers have under way by default. The collector may take them back. */
-  private static final int MOST = 32;
+  private static final int MAX = 32;
 
-  private static final Deque<SoftReference<byte[]>> IDLE = new LinkedBlockingDeque<>(MOST);
+  private static final Deque<SoftReference<byte[]>> IDLE = new LinkedBlockingDeque<>(MAX);
 
   private PieceArrays() {}
 

@@ -17,14 +17,14 @@ final class ReadPlaces {
 
   private final Map<Chunk, Known> places;
 
-  ReadPlaces(int most) {
+  ReadPlaces(int max) {
     this.places =
         new LinkedHashMap<>(16, 0.75f, true) {
           private static final long serialVersionUID = 1L;
 
           @Override
           protected boolean removeEldestEntry(Map.Entry<Chunk, Known> eldest) {
-            return size() > most;
+            return size() > max;
           }
         };
   }

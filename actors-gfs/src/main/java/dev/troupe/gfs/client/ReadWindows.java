@@ -26,7 +26,7 @@ final class ReadWindows {
   private final Map<String, Window> byNode = new HashMap<>();
 
   /**
-   * Asks now, or when the node's window has room.
+   * Asks now, or when the node's window has space.
    *
    * @param giveUp runs instead if the node turns out to be silent
    */

@@ -58,7 +58,7 @@ final class RecordAppender {
   private Lease lease;
   private int failures;
 
-  /** Null unless the last push found no room. */
+  /** Null unless the last push found no space. */
   private Buffered buffered;
 
   /** Whether an earlier attempt may have brought the batch, or a part of it, into this chunk. */
@@ -86,8 +86,8 @@ final class RecordAppender {
   }
 
   void append(ByteString record, Consumer<StatusReply<Done>> replyTo) {
-    if (record.size() > RecordFormat.MOST) {
-      replyTo.accept(StatusReply.error(tooLarge(record, RecordFormat.MOST)));
+    if (record.size() > RecordFormat.MAX) {
+      replyTo.accept(StatusReply.error(tooLarge(record, RecordFormat.MAX)));
     } else if (queuedBytes > 0
         && queuedBytes + record.size() > world.settings().appendQueueBytes()) {
       replyTo.accept(
@@ -102,12 +102,12 @@ final class RecordAppender {
     }
   }
 
-  private GfsException tooLarge(ByteString record, int most) {
+  private GfsException tooLarge(ByteString record, int max) {
     return new GfsException(
         Refusal.BAD_REQUEST,
         path,
         String.format(
-            Locale.ROOT, "a record of %,d bytes; at most %,d are possible", record.size(), most));
+            Locale.ROOT, "a record of %,d bytes; at most %,d are possible", record.size(), max));
   }
 
   private void next() {
@@ -140,11 +140,11 @@ final class RecordAppender {
   }
 
   private void fill() {
-    int most = RecordFormat.most(file.chunkSize());
+    int max = RecordFormat.max(file.chunkSize());
     long bytes = size();
     while (!queue.isEmpty()) {
       bytes += queue.getFirst().record.size() + RecordFormat.HEADER;
-      if (bytes > most + RecordFormat.HEADER) {
+      if (bytes > max + RecordFormat.HEADER) {
         return;
       }
       take();
@@ -174,11 +174,11 @@ final class RecordAppender {
   }
 
   private void write(long failedVersion) {
-    int most = RecordFormat.most(file.chunkSize());
+    int max = RecordFormat.max(file.chunkSize());
     batch.stream()
-        .filter(item -> item.record.size() > most)
-        .forEach(item -> item.replyTo.accept(StatusReply.error(tooLarge(item.record, most))));
-    batch.removeIf(item -> item.record.size() > most);
+        .filter(item -> item.record.size() > max)
+        .forEach(item -> item.replyTo.accept(StatusReply.error(tooLarge(item.record, max))));
+    batch.removeIf(item -> item.record.size() > max);
     if (batch.isEmpty()) {
       next();
     } else if (lease == null) {
@@ -212,7 +212,7 @@ final class RecordAppender {
     batch.forEach(
         item -> RecordFormat.put(bytes, file.originId(), writer, item.number, item.record));
     bytes.flip();
-    // Under a new number each try would take more room at the replicas that have some.
+    // Under a new number each try would take more space at the replicas that have some.
     boolean repeats = buffered != null && buffered.bytes.equals(bytes);
     long pushId = repeats ? buffered.pushId : calls.nextId();
     buffered = null;

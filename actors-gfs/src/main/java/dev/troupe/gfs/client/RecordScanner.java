@@ -53,7 +53,7 @@ final class RecordScanner {
     ByteBuffer view = ByteBuffer.wrap(bytes);
     while (bytes.length - begin >= RecordFormat.HEADER) {
       int length = view.getInt(begin + 4);
-      if (view.getInt(begin) != RecordFormat.MAGIC || length < 0 || length > RecordFormat.MOST) {
+      if (view.getInt(begin) != RecordFormat.MAGIC || length < 0 || length > RecordFormat.MAX) {
         begin++;
         continue;
       }

@@ -87,7 +87,7 @@ final class WriteData {
    * @param id a new number, or that of an earlier push of the same bytes which no write has named
    * @param ofPack whether they go into a pack
    * @param onPushed is told when the write may follow, which may be at once
-   * @param onFailure gets why one of the replicas has no room for them; null if it says nothing
+   * @param onFailure gets why one of the replicas has no space for them; null if it says nothing
    */
   void push(
       long id,

@@ -50,7 +50,7 @@ final class WritePieces {
       if (piece.position() == 0) {
         size = sizes.bytes().getAsInt();
       }
-      makeRoom(left.size());
+      makeSpace(left.size());
       int copied = left.copyToBuffer(piece);
       left = left.drop(copied);
       if (piece.position() == size) {
@@ -62,7 +62,7 @@ final class WritePieces {
     return full;
   }
 
-  private void makeRoom(int bytes) {
+  private void makeSpace(int bytes) {
     if (piece.remaining() < bytes && piece.capacity() < size) {
       long wanted = large ? size : Math.max(2L * piece.capacity(), (long) piece.position() + bytes);
       piece = ByteBuffer.allocate((int) Math.min(size, wanted)).put(piece.flip());

@@ -43,7 +43,7 @@ final class WriteRules {
    * Whether a write may follow its data without waiting for the replicas. Only a client outside the
    * cluster, which has no port, sends both over one connection, where neither overtakes the other.
    * The primary of a pack waits for data that were overtaken. Larger data wait, so that a
-   * chunkserver without room can hold the client back.
+   * chunkserver without space can hold the client back.
    */
   static boolean goesUnconfirmed(Address client, int bytes, boolean ofPack) {
     return (ofPack || client.port() == 0) && bytes <= GfsLimits.BLOCK;

@@ -81,7 +81,7 @@ final class WriteSession implements FileWrite {
   private int round;
 
   /**
-   * Most parts under way. Until a replica has had no room, only the stream's window bounds them.
+   * Most parts under way. Until a replica has had no space, only the stream's window bounds them.
    */
   private double window = Integer.MAX_VALUE;
 
@@ -330,7 +330,7 @@ final class WriteSession implements FileWrite {
   }
 
   /**
-   * A replica without room keeps what it has accepted for seconds. Whole windows under new numbers
+   * A replica without space keeps what it has accepted for seconds. Whole windows under new numbers
    * would soon fill it with data that nobody writes, and stop all its writers.
    */
   private void pushFailed(Refused refusal) {
@@ -427,7 +427,7 @@ final class WriteSession implements FileWrite {
   }
 
   private void dropDraft() {
-    // A large draft that was given up would keep its room until the master's draft-timeout.
+    // A large draft that was given up would keep its space until the master's draft-timeout.
     boolean unwanted =
         !publishing && (staysDraft || position >= GfsLimits.PIECE || mayHaveFilled());
     if ((reopened || unwanted) && file != null) {

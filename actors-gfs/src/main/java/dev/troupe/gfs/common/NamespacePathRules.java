@@ -6,10 +6,10 @@ import java.util.Optional;
 public final class NamespacePathRules {
 
   /** Bytes of UTF-8 in a part of a path; what file systems usually take. */
-  public static final int MOST_NAME_BYTES = 255;
+  public static final int MAX_NAME_BYTES = 255;
 
   /** Bytes of UTF-8 in a whole path; likewise. */
-  public static final int MOST_PATH_BYTES = 4096;
+  public static final int MAX_PATH_BYTES = 4096;
 
   private NamespacePathRules() {}
 
@@ -30,9 +30,9 @@ public final class NamespacePathRules {
     if (bytes < 0) {
       return Optional.of("the path is not valid Unicode");
     }
-    if (bytes > MOST_PATH_BYTES) {
+    if (bytes > MAX_PATH_BYTES) {
       return Optional.of(
-          "the path has " + bytes + " bytes, and " + MOST_PATH_BYTES + " are allowed");
+          "the path has " + bytes + " bytes, and " + MAX_PATH_BYTES + " are allowed");
     }
     for (String part : path.substring(1).split("/", -1)) {
       Optional<String> problem = problemOfPart(part);
@@ -56,9 +56,9 @@ public final class NamespacePathRules {
       }
     }
     int bytes = utf8Length(part);
-    return bytes > MOST_NAME_BYTES
+    return bytes > MAX_NAME_BYTES
         ? Optional.of(
-            "a part of the path has " + bytes + " bytes, and " + MOST_NAME_BYTES + " are allowed")
+            "a part of the path has " + bytes + " bytes, and " + MAX_NAME_BYTES + " are allowed")
         : Optional.empty();
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record PackRange(long packId, int offset, int length) implements KryoMessage {
 
   /** The largest file that any setting lets into a pack. */
-  public static final int MOST = GfsLimits.BLOCK;
+  public static final int MAX = GfsLimits.BLOCK;
 
   public long end() {
     return (long) offset + length;

@@ -21,7 +21,7 @@ public final class RefusalTexts {
 
   private RefusalTexts() {}
 
-  /** Whether a {@code NO_ROOM} with this text lasts until somebody makes room. */
+  /** Whether a {@code NO_ROOM} with this text lasts until somebody makes space. */
   public static boolean isFinal(String text) {
     return text.startsWith(FULL) || text.startsWith(BYTE_QUOTA) || text.startsWith(FILE_QUOTA);
   }

@@ -35,7 +35,7 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   public sealed interface Command {}
 
   /** A durable state of the master. */
-  public record Look(Metadata state) implements Command {}
+  public record Check(Metadata state) implements Command {}
 
   private record Ended(boolean well) implements Command {}
 
@@ -82,21 +82,21 @@ public final class Compactor extends AbstractBehavior<Compactor.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Look.class, this::onLook)
+        .onMessage(Check.class, this::onCheck)
         .onMessage(Ended.class, this::onEnded)
         .onMessageEquals(ClientStopped.INSTANCE, this::onClientStopped)
         .build();
   }
 
-  private Behavior<Command> onLook(Look look) {
+  private Behavior<Command> onCheck(Check check) {
     long now = setup.clock().monotonicNanos();
     // A large snapshot would fill the emptied packs again.
-    if (client != null || now - restsUntilNanos < 0 || look.state().snapshot() != null) {
+    if (client != null || now - restsUntilNanos < 0 || check.state().snapshot() != null) {
       return this;
     }
     GfsSettings.Packs settings = setup.settings().packs();
     triedNanos.values().removeIf(tried -> now - tried > 2 * settings.closeAfter().toNanos());
-    Namespace names = look.state().names();
+    Namespace names = check.state().names();
     List<PackEntry> packs = sweep.next(names.packs());
     packs.removeIf(pack -> triedNanos.containsKey(pack.id()));
     List<PackEntry> chosen = CompactionRules.choose(names, packs, settings.size());

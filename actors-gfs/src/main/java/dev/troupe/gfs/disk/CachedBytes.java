@@ -24,7 +24,7 @@ record CachedBytes(FileChannel file, long offset, int count, Runnable release)
   static final String NOWHERE = "/dev/null";
 
   /** Fewer bytes are cheaper to copy. */
-  private static final int LEAST = 128 << 10;
+  private static final int MIN = 128 << 10;
 
   private static final boolean POSSIBLE =
       System.getProperty("os.name").equals("Linux")
@@ -34,7 +34,7 @@ record CachedBytes(FileChannel file, long offset, int count, Runnable release)
   private static final Logger LOGGER = LoggerFactory.getLogger(CachedBytes.class);
 
   static boolean pays(int count) {
-    return POSSIBLE && count >= LEAST;
+    return POSSIBLE && count >= MIN;
   }
 
   /** Whether all bytes are in the cache afterwards. */

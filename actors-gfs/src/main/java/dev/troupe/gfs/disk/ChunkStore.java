@@ -222,7 +222,7 @@ public final class ChunkStore implements AutoCloseable {
   }
 
   /**
-   * Deletes the {@code Leftovers}, and makes room in the journal if that is due; one call at a
+   * Deletes the {@code Leftovers}, and makes space in the journal if that is due; one call at a
    * time.
    *
    * @param nanos the monotonic time

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 final class DamagedSegments {
   static final String ENDING = ".damaged";
 
-  /** As many as a full journal has, so they take about its room at most. */
+  /** As many as a full journal has, so they take about its space at most. */
   static final int KEPT = 8;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(DamagedSegments.class);
@@ -32,7 +32,7 @@ final class DamagedSegments {
 
   /** Renames all segments of a journal, however many they are, and returns their new names. */
   List<String> move(List<String> segments) throws IOException {
-    makeRoom(segments.size());
+    makeSpace(segments.size());
     List<String> names = new ArrayList<>();
     for (String segment : segments) {
       String name = nextName();
@@ -46,7 +46,7 @@ final class DamagedSegments {
   /** Copies a tail if the disk allows it, since a full one must still start. */
   void copy(JournalTail tail) {
     try {
-      makeRoom(1);
+      makeSpace(1);
       String name = nextName();
       files.create(name);
       long count = files.length(tail.segment()) - tail.from();
@@ -61,7 +61,7 @@ final class DamagedSegments {
     }
   }
 
-  private void makeRoom(int coming) throws IOException {
+  private void makeSpace(int coming) throws IOException {
     int tooMany = Math.max(0, numbers.size() + coming - KEPT);
     for (long number : numbers.stream().limit(tooMany).toList()) {
       String name = FileNames.of(number) + ENDING;

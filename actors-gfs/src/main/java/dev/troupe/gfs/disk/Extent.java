@@ -59,22 +59,22 @@ final class Extent {
     Extent grown = this;
     for (int i = 0, from = 0; from < piece.count(); i++, from += GfsLimits.BLOCK) {
       int count = Math.min(GfsLimits.BLOCK, piece.count() - from);
-      int room = GfsLimits.BLOCK - (int) (grown.length % GfsLimits.BLOCK);
-      if (count <= room) {
+      int space = GfsLimits.BLOCK - (int) (grown.length % GfsLimits.BLOCK);
+      if (count <= space) {
         grown = grown.grown(count, piece.sums()[i]);
         continue;
       }
-      int before = Checksums.of(piece.bytes(), from, room);
-      int behind = Checksums.of(piece.bytes(), from + room, count - room);
-      if (Checksums.join(before, behind, count - room) != piece.sums()[i]) {
+      int before = Checksums.of(piece.bytes(), from, space);
+      int behind = Checksums.of(piece.bytes(), from + space, count - space);
+      if (Checksums.join(before, behind, count - space) != piece.sums()[i]) {
         throw new IOException("what is to be written does not fit its checksum");
       }
-      grown = grown.grown(room, before).grown(count - room, behind);
+      grown = grown.grown(space, before).grown(count - space, behind);
     }
     return grown;
   }
 
-  /** With so many bytes more in the last block, which has room for them. */
+  /** With so many bytes more in the last block, which has space for them. */
   private Extent grown(int count, int sum) {
     return upTo(length + count, Checksums.join(last, sum, count));
   }
@@ -89,9 +89,9 @@ final class Extent {
       return new Extent(newLength, full, sum);
     }
     int block = (int) (newLength / GfsLimits.BLOCK) - 1;
-    int[] room = block < full.length ? full : Arrays.copyOf(full, Math.max(16, 2 * block));
-    room[block] = sum;
-    return new Extent(newLength, room, 0);
+    int[] space = block < full.length ? full : Arrays.copyOf(full, Math.max(16, 2 * block));
+    space[block] = sum;
+    return new Extent(newLength, space, 0);
   }
 
   /** Shorter; the checksum is that of the filled part of the last block, 0 if that is full. */

@@ -62,7 +62,7 @@ public final class FolderFiles implements ChunkFiles {
 
   private final DirectWrites direct = new DirectWrites();
   private final Path folder;
-  private final int mostOpen;
+  private final int maxOpen;
   private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Given back by sockets' threads, which must not wait for the lock or for a file to close. */
@@ -81,18 +81,18 @@ public final class FolderFiles implements ChunkFiles {
   private volatile LongSupplier free;
   private volatile LongSupplier freeFiles = () -> Long.MAX_VALUE;
 
-  private FolderFiles(Path folder, int mostOpen, Locker locker) {
+  private FolderFiles(Path folder, int maxOpen, Locker locker) {
     this.locker = locker;
     this.folder = folder;
-    this.mostOpen = mostOpen;
+    this.maxOpen = maxOpen;
     // A FileStore needs a mount point, and a chroot may have none.
     this.free = folder.toFile()::getUsableSpace;
   }
 
   /** The files of a folder, which is made, durably, if it is not there. */
-  public static FolderFiles of(Path folder, int mostOpen) throws IOException {
+  public static FolderFiles of(Path folder, int maxOpen) throws IOException {
     makeDurably(folder.toAbsolutePath());
-    return new FolderFiles(folder, mostOpen, null);
+    return new FolderFiles(folder, maxOpen, null);
   }
 
   /**
@@ -100,8 +100,8 @@ public final class FolderFiles implements ChunkFiles {
    * locked when it is first listed or checked, which is tried again, and not here.
    */
   @InternalApi
-  public static FolderFiles locked(Path folder, int mostOpen, Locker locker) {
-    return new FolderFiles(folder, mostOpen, locker);
+  public static FolderFiles locked(Path folder, int maxOpen, Locker locker) {
+    return new FolderFiles(folder, maxOpen, locker);
   }
 
   /**
@@ -165,11 +165,11 @@ public final class FolderFiles implements ChunkFiles {
   }
 
   /** Whatever has a name counts: a file whose attributes cannot be read must not seem gone. */
-  private List<String> names(int most) throws IOException {
+  private List<String> names(int max) throws IOException {
     List<String> names = new ArrayList<>();
     // The dot demands the right to enter the folder, which a listing alone does not.
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder.resolve("."))) {
-      for (Iterator<Path> next = all.iterator(); names.size() < most && next.hasNext(); ) {
+      for (Iterator<Path> next = all.iterator(); names.size() < max && next.hasNext(); ) {
         names.add(next.next().getFileName().toString());
       }
     } catch (DirectoryIteratorException failed) {
@@ -436,7 +436,7 @@ public final class FolderFiles implements ChunkFiles {
 
   private void closeOldest() throws IOException {
     Iterator<Open> oldest = open.values().iterator();
-    while (open.size() > mostOpen && oldest.hasNext()) {
+    while (open.size() > maxOpen && oldest.hasNext()) {
       Open file = oldest.next();
       if (file.users == 0) {
         oldest.remove();

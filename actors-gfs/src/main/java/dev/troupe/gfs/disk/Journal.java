@@ -153,7 +153,7 @@ final class Journal {
   }
 
   /** Whether it takes changes; else replicas sync their own files. */
-  boolean hasRoom() {
+  boolean hasSpace() {
     return segments.bytes() < limits.bytes();
   }
 

@@ -87,14 +87,14 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
     }
 
     @Override
-    public int read(byte[] bytes, int offset, int most) throws IOException {
+    public int read(byte[] bytes, int offset, int max) throws IOException {
       if (position == end) {
-        return most == 0 ? 0 : -1;
+        return max == 0 ? 0 : -1;
       }
       if (position >= verified) {
         readBlocks(blockStart(position));
       }
-      int count = (int) Math.min(most, Math.min(verified, end) - position);
+      int count = (int) Math.min(max, Math.min(verified, end) - position);
       blocks.get(bytes, offset, count);
       position += count;
       return count;

@@ -44,7 +44,7 @@ final class ReplicaChanges {
     ReplicaLog begun = ReplicaLog.begin(replica.handle, version);
     if (replica.copy) {
       write(begun);
-    } else if (journal.hasRoom()) {
+    } else if (journal.hasSpace()) {
       replica.unnamed = true;
       commit(Kind.GROWN, begun, List.of());
     } else {
@@ -61,7 +61,7 @@ final class ReplicaChanges {
       grown = grown.with(piece);
     }
     ReplicaLog records = ReplicaLog.grown(replica.check, before, grown);
-    boolean journaled = sync && journal.hasRoom();
+    boolean journaled = sync && journal.hasSpace();
     if (sync && !journaled) {
       release(); // A replay would cut off what this append syncs.
     }

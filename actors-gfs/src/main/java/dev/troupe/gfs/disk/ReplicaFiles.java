@@ -98,13 +98,13 @@ final class ReplicaFiles {
   }
 
   /** Reads whole blocks, checks them, and gives what was asked for of them (§5.2). */
-  Found read(long offset, int most) throws IOException {
+  Found read(long offset, int max) throws IOException {
     long known = length;
-    if (most == 0 || offset >= known) {
+    if (max == 0 || offset >= known) {
       return new Found(new byte[0], known);
     }
     Extent now = extent();
-    long end = Math.min(now.length(), offset + most);
+    long end = Math.min(now.length(), offset + max);
     if (end <= offset) {
       return new Found(new byte[0], now.length());
     }
@@ -127,12 +127,12 @@ final class ReplicaFiles {
    *
    * @return null if the range has no whole block
    */
-  Unverified readUnverified(long offset, int most) throws IOException {
+  Unverified readUnverified(long offset, int max) throws IOException {
     if (offset >= length) {
       return null;
     }
     Extent now = extent();
-    long end = Math.min(now.length(), offset + most);
+    long end = Math.min(now.length(), offset + max);
     int whole = (int) ((offset + GfsLimits.BLOCK - 1) / GfsLimits.BLOCK);
     if (whole >= now.blocks() || (long) whole * GfsLimits.BLOCK + now.filled(whole) > end) {
       return null;

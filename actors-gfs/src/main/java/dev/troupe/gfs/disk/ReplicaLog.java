@@ -54,7 +54,7 @@ final class ReplicaLog {
   record State(
       long version, Extent extent, boolean grownInVersion, boolean cut, int length, int check) {}
 
-  /** The header, and room for so many records. */
+  /** The header, and space for so many records. */
   private static ReplicaLog begin(long handle, int records) {
     ReplicaLog log = new ReplicaLog(HEADER / RECORD + records, 0);
     log.out.putLong(MAGIC).putInt(FORMAT).putInt(GfsLimits.BLOCK);

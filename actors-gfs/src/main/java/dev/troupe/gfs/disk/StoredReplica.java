@@ -112,8 +112,8 @@ public final class StoredReplica {
    * @return fewer bytes only where the replica ends
    * @throws DamagedException if a block does not fit its checksum, or cannot be read
    */
-  public Found read(long offset, int most) throws IOException {
-    return noting(() -> files.read(offset, most));
+  public Found read(long offset, int max) throws IOException {
+    return noting(() -> files.read(offset, max));
   }
 
   /**
@@ -123,8 +123,8 @@ public final class StoredReplica {
    * @return null if {@link #read} must serve it: the replica is damaged, or no block is asked for
    *     whole
    */
-  public Unverified readUnverified(long offset, int most) throws IOException {
-    return damage() == null ? noting(() -> files.readUnverified(offset, most)) : null;
+  public Unverified readUnverified(long offset, int max) throws IOException {
+    return damage() == null ? noting(() -> files.readUnverified(offset, max)) : null;
   }
 
   /**

@@ -26,8 +26,8 @@ public record Unverified(byte[] bytes, FileBytes inFile, int[] sums, long length
   public static boolean fit(long offset, ByteBuffer bytes, int[] sums) {
     int from = 0;
     for (int sum : sums) {
-      int room = GfsLimits.BLOCK - (int) ((offset + from) % GfsLimits.BLOCK);
-      int count = Math.min(room, bytes.limit() - from);
+      int space = GfsLimits.BLOCK - (int) ((offset + from) % GfsLimits.BLOCK);
+      int count = Math.min(space, bytes.limit() - from);
       CRC32C found = new CRC32C();
       found.update(bytes.slice(from, count));
       if (count == 0 || (int) found.getValue() != sum) {

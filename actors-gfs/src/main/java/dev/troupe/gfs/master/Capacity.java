@@ -25,12 +25,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tells a full GFS, whose writers fail at once, from one that will soon have room for them. */
+/** Tells a full GFS, whose writers fail at once, from one that will soon have space for them. */
 final class Capacity {
   /** The time that a chunkserver needs to delete replicas, measure its disks and tell. */
   private static final int HEARTBEATS = 3;
 
-  private static final int MOST_COUNTED = 1_000;
+  private static final int MAX_COUNTED = 1_000;
 
   private record Sample(long nanos, long mostFree) {}
 
@@ -58,15 +58,16 @@ final class Capacity {
         new Sample(turn.nanos(), freed || usedBytes < before ? Long.MAX_VALUE : mostFree(turn)));
   }
 
-  /** Empty if the writer has room, or should wait for it. */
+  /** Empty if the writer has space, or should wait for it. */
   Optional<Refused> refusal(Turn turn, AskLease ask, FileEntry file) {
     if (lately() >= file.chunkSize()
         || file.mayOverdraw()
-        || !needsRoom(turn, ask, file)
-        || getsRoom(turn, file)) {
+        || !needsSpace(turn, ask, file)
+        || getsSpace(turn, file)) {
       return Optional.empty();
     }
-    String why = servers.whyNoRoom() + "; the nodes' status names the limit, and who uses the room";
+    String why =
+        servers.whyNoSpace() + "; the nodes' status names the limit, and who uses the room";
     return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, RefusalTexts.FULL + why));
   }
 
@@ -77,7 +78,7 @@ final class Capacity {
 
   /** What all chunkservers hold and have free; empty until they have told. */
   OptionalLong totalBytes(Turn turn) {
-    long total = servers.all().stream().mapToLong(it -> it.usedBytes + it.roomForChunks()).sum();
+    long total = servers.all().stream().mapToLong(it -> it.usedBytes + it.spaceForChunks()).sum();
     return mostFree(turn) == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(total);
   }
 
@@ -85,8 +86,8 @@ final class Capacity {
     return recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
   }
 
-  /** Whether what is deleted will make room. Any replica that goes frees heap and inodes. */
-  private boolean getsRoom(Turn turn, FileEntry file) {
+  /** Whether what is deleted will make space. Any replica that goes frees heap and inodes. */
+  private boolean getsSpace(Turn turn, FileEntry file) {
     long deleted = deletedBytes(turn.state().names());
     long needed = file.chunkSize() - deleted;
     return mostFree(turn) >= file.chunkSize()
@@ -95,11 +96,11 @@ final class Capacity {
             .anyMatch(one -> deleted > 0 || one.hasGarbage());
   }
 
-  /** Makes a refusal of {@link HeapRoom} final, unless names are about to go. */
+  /** Makes a refusal of {@link HeapCapacity} final, unless names are about to go. */
   static Refused ofNames(Metadata state, Refused refused) {
     Namespace names = state.names();
     boolean frees =
-        (names.hidden().size() > 0 && HeapRoom.namesOfBackups(names) == 0)
+        (names.hidden().size() > 0 && HeapCapacity.namesOfBackups(names) == 0)
             || names.hasGarbage()
             || unnamed(names).stream().anyMatch(file -> !file.isDraft());
     return frees
@@ -126,7 +127,7 @@ final class Capacity {
         && server.freeBytes < Math.min(GfsLimits.PIECE, file.chunkSize());
   }
 
-  private boolean needsRoom(Turn turn, AskLease ask, FileEntry file) {
+  private boolean needsSpace(Turn turn, AskLease ask, FileEntry file) {
     boolean last = ask.chunk() == file.chunks().size() - 1;
     if (ask.chunk() >= file.chunks().size() || (last && SnapshotRules.needsCopy(file))) {
       return true;
@@ -137,7 +138,7 @@ final class Capacity {
             && servers.withGood(chunk).stream().anyMatch(one -> isFull(one, file)));
   }
 
-  /** A chunkserver that starts or stops tells of no room, and may have much. */
+  /** A chunkserver that starts or stops tells of no space, and may have much. */
   private long mostFree(Turn turn) {
     if (locations.awaitsReports(turn)) {
       return Long.MAX_VALUE;
@@ -147,13 +148,13 @@ final class Capacity {
             it ->
                 !it.hasReported || it.measuring || it.draining
                     ? Long.MAX_VALUE
-                    : it.roomForChunks())
+                    : it.spaceForChunks())
         .max()
         .orElse(Long.MAX_VALUE);
   }
 
   /**
-   * The room that a chunkserver is likely to get back, since deleted files go early when it is
+   * The space that a chunkserver is likely to get back, since deleted files go early when it is
    * full.
    */
   private long deletedBytes(Namespace names) {
@@ -175,6 +176,6 @@ final class Capacity {
   }
 
   private static List<FileEntry> unnamed(Namespace names) {
-    return new TableSweep(MOST_COUNTED).next(names.unnamed());
+    return new TableSweep(MAX_COUNTED).next(names.unnamed());
   }
 }

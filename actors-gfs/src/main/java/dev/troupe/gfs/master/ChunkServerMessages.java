@@ -41,7 +41,7 @@ record ChunkServerMessages(
   void heartbeat(Turn turn, Heartbeat beat) {
     Server server = servers.heard(beat, turn.nanos());
     if (server == null) {
-      turn.send(beat.server(), new Unknown(self, beat.life()));
+      turn.send(beat.server(), new Unknown(self, beat.incarnation()));
       return;
     }
     expectedServers.heartbeat(server.node());
@@ -49,7 +49,7 @@ record ChunkServerMessages(
         server.address,
         new HeartbeatSeen(
             self,
-            server.life,
+            server.incarnation,
             beat.sentNanos(),
             leases.extend(turn, beat, server, chunks),
             server.garbage(),
@@ -73,7 +73,7 @@ record ChunkServerMessages(
     if (chunks.moving(done.handle()) == null) {
       // Small chunks take far less than a tick.
       servers.changed(done.handle());
-      copies.look(turn, done.handle());
+      copies.check(turn, done.handle());
       copies.goOn(turn);
       retirements.goOn(turn);
       balance.goOn(turn, done.handle());

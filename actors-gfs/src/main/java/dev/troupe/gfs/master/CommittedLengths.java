@@ -81,7 +81,7 @@ final class CommittedLengths {
       return false;
     }
     ChunkEntry chunk = turn.state().chunk(file.chunks().get(index));
-    long sealed = file.leastLength(index);
+    long sealed = file.minLength(index);
     if (sealed > 0 || chunk.isNew()) {
       turn.send(ask.replyTo(), new Committed(ask.id(), sealed));
     } else if (locations.isLost(turn, chunk)) {
@@ -115,7 +115,7 @@ final class CommittedLengths {
   private void awaitVersion(Turn turn, Locate ask, ChunkEntry chunk) {
     FileEntry file = turn.state().names().file(chunk.fileId());
     if (chunks.moving(chunk.handle()) == null
-        && chunks.hasRoom()
+        && chunks.hasSpace()
         && locations.mayBegin(turn, chunk, file)) {
       chunks.begin(turn, chunk, List.of(), true);
     }

@@ -169,7 +169,7 @@ final class CopyOnWrite {
             source.settled(),
             0,
             source.handle(),
-            maker.life);
+            maker.incarnation);
     long limit =
         settings.master().orderTimeout().toNanos()
             + LeaseRules.copyNanos(length, settings.master().copyBytesPerSecond());

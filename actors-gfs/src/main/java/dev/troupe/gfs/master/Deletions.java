@@ -30,36 +30,36 @@ final class Deletions {
   /** Names or chunks of each step in a tick, so that clients hardly wait. */
   private static final int PART = 1_000;
 
-  private static final int MOST_EXPIRED_EARLY = 10 * PART;
+  private static final int MAX_EXPIRED_EARLY = 10 * PART;
 
-  private static final int MOST_PASSED_OVER = 10 * PART;
+  private static final int MAX_PASSED_OVER = 10 * PART;
 
   private final GfsSettings settings;
   private final Servers servers;
   private final Locations locations;
   private final Garbage garbage;
-  private final HeapRoom room;
+  private final HeapCapacity room;
   private final TableSweep unnamed = new TableSweep(PART);
   private final Sweep used = new Sweep(10 * PART);
 
-  /** By the id of a draft, as far as this life of the master knows. */
+  /** By the id of a draft, as far as this incarnation of the master knows. */
   private final TreeMap<Long, Use> drafts = new TreeMap<>();
 
-  /** When room was last enough, or was last made. */
+  /** When space was last enough, or was last made. */
   private long relievedNanos;
 
   /** When somebody last worked on a draft. */
   private record Use(long fileId, long nanos) {}
 
   /**
-   * @param sinceNanos when this life of the master began
+   * @param sinceNanos when this incarnation of the master began
    */
   Deletions(
       GfsSettings settings,
       Servers servers,
       Locations locations,
       Garbage garbage,
-      HeapRoom room,
+      HeapCapacity room,
       long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
@@ -93,15 +93,15 @@ final class Deletions {
    * The oldest, up to the first that is not due. Those that are dated ahead stay, since the clock
    * may be wrong now, but they hold up no others.
    */
-  private static void expire(Turn turn, int most, Predicate<HiddenName> due) {
+  private static void expire(Turn turn, int max, Predicate<HiddenName> due) {
     List<Long> ids = new ArrayList<>();
     int passedOver = 0;
     for (HiddenName name : turn.state().names().hidden().after(0)) {
       if (GarbageRules.isAhead(name.millis(), turn.millis())) {
-        if (++passedOver == MOST_PASSED_OVER) {
+        if (++passedOver == MAX_PASSED_OVER) {
           break;
         }
-      } else if (ids.size() < most && due.test(name)) {
+      } else if (ids.size() < max && due.test(name)) {
         ids.add(name.id());
       } else {
         break;
@@ -117,12 +117,12 @@ final class Deletions {
    * refused, the oldest tenth of what is hidden goes early, and the next two heartbeats later.
    *
    * <p>The shortage must have lasted that long, because a chunkserver that has just started tells
-   * of no room. A new master may not have heard of those that have some.
+   * of no space. A new master may not have heard of those that have some.
    */
   private void relieve(Turn turn) {
     Namespace names = turn.state().names();
     boolean disks =
-        !locations.awaitsReports(turn) && GarbageRules.lackRoom(servers.all(), settings);
+        !locations.awaitsReports(turn) && GarbageRules.lackSpace(servers.all(), settings);
     // During a snapshot nothing is forgotten, so all would expire in vain.
     boolean frees = names.hidden().size() > 0 && turn.state().snapshot() == null;
     if (!frees || !(disks || room.isShort(turn.state()))) {
@@ -141,7 +141,7 @@ final class Deletions {
     long missing = size.applyAsLong(names.folder(FolderRow.HIDDEN).below()) / 10;
     int count = 0;
     for (HiddenName name : names.hidden().after(0)) {
-      if (count == MOST_EXPIRED_EARLY || (count > names.hidden().size() / 10 && missing <= 0)) {
+      if (count == MAX_EXPIRED_EARLY || (count > names.hidden().size() / 10 && missing <= 0)) {
         break;
       }
       missing -= size.applyAsLong(names.totals(names.child(FolderRow.HIDDEN, name.name())));
@@ -156,7 +156,7 @@ final class Deletions {
   private boolean isInTheWay(FileEntry file) {
     return file.kind() == FileKind.PLAIN
         && file.length() == 0
-        && GarbageRules.lackRoom(servers.all(), settings);
+        && GarbageRules.lackSpace(servers.all(), settings);
   }
 
   private void forget(Turn turn) {
@@ -178,7 +178,7 @@ final class Deletions {
     }
     if (!old.isEmpty()) {
       turn.record(new GfsEvent.Forgotten(old));
-      handles.forEach(handle -> garbage.look(turn, handle));
+      handles.forEach(handle -> garbage.check(turn, handle));
     }
   }
 }

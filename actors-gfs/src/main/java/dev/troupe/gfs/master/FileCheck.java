@@ -31,9 +31,9 @@ public final class FileCheck {
   static final int STEP = 5_000;
 
   /** Characters in one answer, about. */
-  private static final int MOST_TEXT = 50_000;
+  private static final int MAX_TEXT = 50_000;
 
-  private static final int MOST_NODES = 10;
+  private static final int MAX_NODES = 10;
 
   /** What is found of one file. */
   private static final class Count {
@@ -54,7 +54,7 @@ public final class FileCheck {
     }
 
     FileHealth health(String path) {
-      List<String> nodes = lastOn.stream().limit(MOST_NODES).toList();
+      List<String> nodes = lastOn.stream().limit(MAX_NODES).toList();
       return new FileHealth(path, chunks, lost, unavailable, underReplicated, misplaced, nodes);
     }
   }
@@ -88,7 +88,7 @@ public final class FileCheck {
     NamespacePath top = NamespacePath.of(NamespacePathRules.normal(ask.path()));
     String after = ask.after();
     for (FileEntry file : names.filesBelow(top, after.isEmpty() ? null : NamespacePath.of(after))) {
-      if (left <= 0 || text > MOST_TEXT) {
+      if (left <= 0 || text > MAX_TEXT) {
         return checked(ask, true, after, null);
       }
       String path = file.path().toString();

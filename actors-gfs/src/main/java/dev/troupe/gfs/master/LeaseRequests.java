@@ -33,7 +33,7 @@ record LeaseRequests(
     Writers writers,
     Deletions deletions,
     Packs packs,
-    HeapRoom room,
+    HeapCapacity room,
     Capacity capacity,
     Quotas quotas) {
 
@@ -48,9 +48,9 @@ record LeaseRequests(
     if (file.isDraft()) {
       draftUsed(turn, file);
     }
-    Optional<Refused> noRoom = capacity.refusal(turn, ask, file);
-    if (noRoom.isPresent()) {
-      turn.send(ask.replyTo(), noRoom.get());
+    Optional<Refused> noSpace = capacity.refusal(turn, ask, file);
+    if (noSpace.isPresent()) {
+      turn.send(ask.replyTo(), noSpace.get());
       return;
     }
     if (SnapshotRules.needsCopy(file) && ask.chunk() == file.chunks().size() - 1) {

@@ -79,7 +79,7 @@ public final class MasterNode {
       if (compactor == null) {
         compactor = context.spawn(Compactor.create(setup, self), "compactor");
       }
-      compactor.tell(new Compactor.Look(position.state()));
+      compactor.tell(new Compactor.Check(position.state()));
     }
   }
 

@@ -36,7 +36,7 @@ record NamespaceChanges(
     Writers writers,
     Snapshots snapshots,
     Retirements retirements,
-    HeapRoom room,
+    HeapCapacity room,
     Capacity capacity,
     Quotas quotas,
     MasterAudit audit) {
@@ -95,7 +95,7 @@ record NamespaceChanges(
         audit.changing(turn.state().names(), request, decision.answer());
       }
       decision.events().forEach(turn::record);
-      decision.events().forEach(event -> lookAgain(turn, event));
+      decision.events().forEach(event -> checkAgain(turn, event));
       decision.events().forEach(event -> quotas.recorded(turn, event));
       retirements.forgetEnded(turn);
       answer = decision.answer();
@@ -118,7 +118,7 @@ record NamespaceChanges(
   }
 
   /** The sweep over all chunks would come to these only minutes later. */
-  private void lookAgain(Turn turn, GfsEvent event) {
+  private void checkAgain(Turn turn, GfsEvent event) {
     if (event instanceof GfsEvent.ReplicationSet set) {
       turn.state().names().file(set.fileId()).chunks().forEach(servers::changed);
     }

@@ -54,7 +54,7 @@ record OperatorRequests(Servers servers, Locations locations, Balancer balance) 
         state(turn, server),
         server.replicas(),
         server.usedBytes,
-        server.roomForChunks());
+        server.spaceForChunks());
   }
 
   private String state(Turn turn, Server server) {

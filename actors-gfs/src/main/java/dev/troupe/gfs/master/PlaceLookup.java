@@ -73,12 +73,12 @@ final class PlaceLookup {
   }
 
   private static List<ChunkPlace> places(
-      Turn turn, Servers servers, Locations locations, FileEntry file, int first, int most) {
+      Turn turn, Servers servers, Locations locations, FileEntry file, int first, int max) {
     Metadata state = turn.state();
     List<Long> handles = file.holder().chunks();
-    int end = (int) Math.min(handles.size(), (long) first + most);
+    int end = (int) Math.min(handles.size(), (long) first + max);
     List<ChunkPlace> places = new ArrayList<>();
-    for (int index = first; index < end && places.size() < Reads.MOST_AT_ONCE; index++) {
+    for (int index = first; index < end && places.size() < Reads.MAX_AT_ONCE; index++) {
       ChunkEntry chunk = state.chunk(handles.get(index));
       boolean lost = locations.isLost(turn, chunk);
       // Damaged replicas end a read, so nobody gets them while a good one may still be reported.

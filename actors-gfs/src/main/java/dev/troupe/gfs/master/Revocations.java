@@ -57,7 +57,7 @@ final class Revocations {
   private final Map<GivenAnswers.Key, Waiter> waiting = new LinkedHashMap<>();
 
   /**
-   * @param sinceNanos when this life of the master began
+   * @param sinceNanos when this incarnation of the master began
    */
   Revocations(
       GfsSettings settings,

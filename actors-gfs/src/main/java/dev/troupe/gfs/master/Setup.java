@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * What a master is given, in each of its lives.
+ * What a master is given, in each of its incarnations.
  *
  * @param whenConfirmed runs an action, on any thread, if no later master had begun at the call.
  *     Otherwise this master is stopped

@@ -62,7 +62,7 @@ public final class VolatileState {
   private final Retirements retirements;
   private final Garbage garbage;
   private final Revocations revocations;
-  private final HeapRoom room;
+  private final HeapCapacity space;
   private final Deletions deletions;
   private final Capacity capacity;
   private final Writers writers;
@@ -77,7 +77,7 @@ public final class VolatileState {
 
   /**
    * @param self where chunkservers answer
-   * @param sinceNanos when this life of the master began
+   * @param sinceNanos when this incarnation of the master began
    */
   public VolatileState(
       GfsSettings settings,
@@ -103,9 +103,9 @@ public final class VolatileState {
     this.quotas = new Quotas(settings);
     this.snapshots = new Snapshots(settings, quotas);
     this.packs = new Packs(settings);
-    this.room = new HeapRoom(settings, peers);
+    this.space = new HeapCapacity(settings, peers);
     this.capacity = new Capacity(settings, servers, locations);
-    this.deletions = new Deletions(settings, servers, locations, garbage, room, sinceNanos);
+    this.deletions = new Deletions(settings, servers, locations, garbage, space, sinceNanos);
     this.writers = new Writers(settings, sinceNanos);
     this.copyOnWrite = new CopyOnWrite(settings, servers, locations, self, random);
     this.router =
@@ -128,7 +128,7 @@ public final class VolatileState {
             writers,
             snapshots,
             retirements,
-            room,
+            space,
             capacity,
             quotas,
             new MasterAudit(audit));
@@ -141,7 +141,7 @@ public final class VolatileState {
             writers,
             deletions,
             packs,
-            room,
+            space,
             capacity,
             quotas);
     this.chunkServers =
@@ -165,7 +165,7 @@ public final class VolatileState {
       request(turn, request);
     } else if (message instanceof Heartbeat beat) {
       chunkServers.heartbeat(turn, beat);
-    } else if (message instanceof GfsMessage.ReplicaRoom left) {
+    } else if (message instanceof GfsMessage.ReplicaSpace left) {
       servers.heard(left);
     } else if (message instanceof Register part) {
       registrations.register(turn, part);
@@ -221,7 +221,7 @@ public final class VolatileState {
         underReplicated.lostFiles(),
         underReplicated.awaitsReports(),
         retirements.progress(turn),
-        room.isFull(turn.state()),
+        space.isFull(turn.state()),
         servers.all().stream().mapToInt(server -> server.unknownReplicas).sum());
   }
 
@@ -232,7 +232,7 @@ public final class VolatileState {
         !servers.isSuspected(server, nanos),
         server.replicas(),
         server.usedBytes,
-        server.roomForChunks());
+        server.spaceForChunks());
   }
 
   /** Goes on with a snapshot that is under way. */
@@ -241,7 +241,7 @@ public final class VolatileState {
   }
 
   public void tick(Turn turn) {
-    room.tick();
+    space.tick();
     locations.tick(turn.nanos());
     servers.dropMissing(turn.nanos()).forEach(registrations::dropped);
     registrations.tick(turn);
@@ -253,8 +253,8 @@ public final class VolatileState {
     revocations.tick(turn, (request, untilNanos) -> changes.change(turn, request, untilNanos));
     leaseRequests.tick(turn);
     for (long handle : servers.takeChanged(ChunkSweep.PART)) {
-      copies.look(turn, handle);
-      garbage.look(turn, handle);
+      copies.check(turn, handle);
+      garbage.check(turn, handle);
     }
     copies.tick(turn);
     retirements.tick(turn);

@@ -28,7 +28,7 @@ final class Writers {
   private boolean knowsFormerWriters;
 
   /**
-   * @param sinceNanos when this life of the master began
+   * @param sinceNanos when this incarnation of the master began
    */
   Writers(GfsSettings settings, long sinceNanos) {
     this.settings = settings;

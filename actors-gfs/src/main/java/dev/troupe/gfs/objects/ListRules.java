@@ -8,10 +8,10 @@ import java.util.List;
 
 /** Makes a page of a listing. It skips a common prefix by one search, however many keys have it. */
 public final class ListRules {
-  private static final int MOST_ENTRIES = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   /** Of paths, owners and metadata in one answer, so that it stays well below a message's limit. */
-  private static final int MOST_TEXT = 128 << 10;
+  private static final int MAX_TEXT = 128 << 10;
 
   private ListRules() {}
 
@@ -27,8 +27,8 @@ public final class ListRules {
     for (KeyWalk.Key key = walk.next();
         key != null && key.text().startsWith(query.prefix());
         key = walk.next()) {
-      if (objects.size() + prefixes.size() >= Math.min(query.most(), MOST_ENTRIES)
-          || text > MOST_TEXT) {
+      if (objects.size() + prefixes.size() >= Math.min(query.most(), MAX_ENTRIES)
+          || text > MAX_TEXT) {
         return new ObjectsListed(id, objects, prefixes, last);
       }
       int cut =

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The metadata that are published with an object's bytes. Each byte takes room in the master's
+ * The metadata that are published with an object's bytes. Each byte takes space in the master's
  * heap.
  *
  * @param etag without quotes; if it is empty, the object gets one from its file's id and length
@@ -19,7 +19,7 @@ public record ObjectMetadata(
   public static final ObjectMetadata NONE = new ObjectMetadata("", Map.of(), Map.of());
 
   /** More are refused as {@code METADATA_TOO_LARGE}. S3 allows as much for all headers of a PUT. */
-  public static final int MOST_BYTES = 8 << 10;
+  public static final int MAX_BYTES = 8 << 10;
 
   /** The part that still holds when the bytes have changed. */
   public ObjectMetadata afterChange() {

@@ -77,12 +77,12 @@ public final class ObjectRules {
 
   /** Also fails for bytes that no later listing or append could read. */
   public static void checkMetadata(byte[] packed) {
-    if (packed.length > ObjectMetadata.MOST_BYTES) {
+    if (packed.length > ObjectMetadata.MAX_BYTES) {
       throw ObjectProblem.METADATA_TOO_LARGE.because(
           "the metadata have "
               + packed.length
               + " bytes, and "
-              + ObjectMetadata.MOST_BYTES
+              + ObjectMetadata.MAX_BYTES
               + " are allowed");
     }
     if (!Arrays.equals(ObjectMetadata.unpack(packed).pack(), packed)) {

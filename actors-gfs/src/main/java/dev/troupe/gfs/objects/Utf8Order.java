@@ -81,7 +81,7 @@ final class Utf8Order {
   private Child search() {
     Child longer = firstStored(from, "");
     if (longer != null) {
-      return least(longer, from.length());
+      return min(longer, from.length());
     }
     for (int at = from.length() - 1; at >= 0; at--) {
       char passed = from.charAt(at);
@@ -90,7 +90,7 @@ final class Utf8Order {
           char first = rank(range.first) > rank(passed) ? range.first : (char) (passed + 1);
           Child found = firstStored(from.substring(0, at), String.valueOf(first));
           if (found != null && found.name().charAt(at) <= range.last) {
-            return least(found, at + 1);
+            return min(found, at + 1);
           }
         }
       }
@@ -99,15 +99,15 @@ final class Utf8Order {
   }
 
   /** The least of the names that share so many chars with the first stored one of them. */
-  private Child least(Child first, int shared) {
-    Child least = first;
-    for (int at = shared; at < least.name().length(); at++) {
-      if (Character.isHighSurrogate(least.name().charAt(at))) {
-        Child lower = firstStored(least.name().substring(0, at), String.valueOf(ABOVE_SURROGATES));
-        least = lower == null ? least : lower;
+  private Child min(Child first, int shared) {
+    Child min = first;
+    for (int at = shared; at < min.name().length(); at++) {
+      if (Character.isHighSurrogate(min.name().charAt(at))) {
+        Child lower = firstStored(min.name().substring(0, at), String.valueOf(ABOVE_SURROGATES));
+        min = lower == null ? min : lower;
       }
     }
-    return least;
+    return min;
   }
 
   private Child firstStored(String prefix, String restFrom) {

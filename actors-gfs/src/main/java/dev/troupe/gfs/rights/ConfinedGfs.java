@@ -116,11 +116,11 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
 
   /** A folder above the user's is refused: a copy or a job would take a part of it for all. */
   @Override
-  public CompletionStage<List<FileStatus>> list(String path, String after, int most) {
+  public CompletionStage<List<FileStatus>> list(String path, String after, int max) {
     return stage(
         Use.READ,
         path,
-        () -> gfs.list(path, after, most).thenApply(all -> all.stream().map(this::noted).toList()));
+        () -> gfs.list(path, after, max).thenApply(all -> all.stream().map(this::noted).toList()));
   }
 
   @Override
@@ -227,8 +227,8 @@ public record ConfinedGfs(Gfs gfs, PathRights rights, FileIds ids) implements Gf
   }
 
   @Override
-  public CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
-    return stage(Use.READ, path, () -> gfs.locations(path, first, most));
+  public CompletionStage<List<FileChunk>> locations(String path, int first, int max) {
+    return stage(Use.READ, path, () -> gfs.locations(path, first, max));
   }
 
   @Override

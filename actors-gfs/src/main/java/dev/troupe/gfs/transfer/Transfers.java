@@ -55,8 +55,8 @@ public final class Transfers {
                 if (at == end) {
                   return Optional.empty();
                 }
-                int most = pieceBytes();
-                int length = (int) (end - at <= most ? end - at : most - at % most);
+                int max = pieceBytes();
+                int length = (int) (end - at <= max ? end - at : max - at % max);
                 return Optional.of(Pair.create(at + length, new Range(at, length)));
               })
           .mapAsync(1, range -> gfs.readAt(file, range.offset(), range.length()));

@@ -29,7 +29,7 @@ class AppendGatheringTest {
   @Test
   void recordsThatComeAtTheirOwnPaceSeldomWait() {
     int waits = 0;
-    for (int append = 0; append < 4 * AppendGathering.MOST_SKIPPED; append++) {
+    for (int append = 0; append < 4 * AppendGathering.MAX_SKIPPED; append++) {
       if (gathering.begin(4, 4, TOOK, 0)) {
         waits++;
         assertThat(gathering.waitsOn(7, TOOK * 3 / 4)).isFalse();

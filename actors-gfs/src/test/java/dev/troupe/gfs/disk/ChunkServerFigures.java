@@ -140,7 +140,7 @@ final class ChunkServerFigures implements Network {
   @Override
   public void send(Address to, KryoMessage message) {
     if (message instanceof GfsMessage.Register part) {
-      server.tell(new GfsMessage.Registered(MASTER, part.life()));
+      server.tell(new GfsMessage.Registered(MASTER, part.incarnation()));
     } else if (message instanceof GfsMessage.Heartbeat) {
       heartbeats.release();
     }

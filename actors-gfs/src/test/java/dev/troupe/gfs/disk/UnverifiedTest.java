@@ -66,11 +66,11 @@ class UnverifiedTest {
   void anyRangeFitsItsSumsAndNoOtherBytesDo() throws IOException {
     for (int i = 0; i < 50; i++) {
       int offset = random.nextInt(14) * BLOCK + random.nextInt(2) * random.nextInt(BLOCK);
-      int most = random.nextInt(2, 16) * BLOCK + random.nextInt(2) * random.nextInt(BLOCK);
-      Unverified part = replica.readUnverified(offset, most);
+      int max = random.nextInt(2, 16) * BLOCK + random.nextInt(2) * random.nextInt(BLOCK);
+      Unverified part = replica.readUnverified(offset, max);
       byte[] got = sent(part);
       assertThat(got)
-          .isEqualTo(Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + most)));
+          .isEqualTo(Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + max)));
       assertThat(fit(offset, got, part.sums())).isTrue();
       for (int other : new int[] {0, BLOCK - offset % BLOCK, got.length - 1, got.length + 1}) {
         assertThat(fit(offset, Arrays.copyOf(got, other), part.sums())).isFalse();

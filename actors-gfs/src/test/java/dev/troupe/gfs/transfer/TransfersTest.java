@@ -26,7 +26,7 @@ class TransfersTest {
     system.terminate();
   }
 
-  private Transfers withRoomForOne(String key) {
+  private Transfers withSpaceForOne(String key) {
     var config =
         ConfigFactory.parseString(
             "port { max-connections = 9, transfer-wait = 30s, max-transfers = 1, " + key + " }");
@@ -38,7 +38,7 @@ class TransfersTest {
 
   @Test
   void aFurtherTransferMovesBlocksUntilThereIsRoom() {
-    Transfers transfers = withRoomForOne("max-connections = 1");
+    Transfers transfers = withSpaceForOne("max-connections = 1");
     Transfer first = transfers.begin();
     Transfer second = transfers.begin();
     assertThat(first.pieceBytes()).isEqualTo(GfsLimits.PIECE);
@@ -52,7 +52,7 @@ class TransfersTest {
 
   @Test
   void copiesWaitOnlyForEachOtherAndNotForEver() {
-    Transfers transfers = withRoomForOne("transfer-wait = 50ms");
+    Transfers transfers = withSpaceForOne("transfer-wait = 50ms");
     assertThat(transfers.begin().pieceBytes()).isEqualTo(GfsLimits.PIECE);
     CompletableFuture<String> slow = new CompletableFuture<>();
     CompletionStage<String> first = transfers.copy(() -> slow);

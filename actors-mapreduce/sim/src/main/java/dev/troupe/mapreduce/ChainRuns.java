@@ -108,8 +108,8 @@ final class ChainRuns {
   /** Some first drivers fall silent, since the usual faults seldom last long enough for that. */
   void started(Drive order) {
     if (!latestDrivers.containsKey(order.job()) && sim.random().nextBoolean()) {
-      Duration life = Duration.ofMillis(sim.random().nextLong(1, 800));
-      sim.schedule(life, () -> frozen.put(order.job(), order.attempt()));
+      Duration incarnation = Duration.ofMillis(sim.random().nextLong(1, 800));
+      sim.schedule(incarnation, () -> frozen.put(order.job(), order.attempt()));
     }
     latestDrivers.merge(order.job(), order.attempt(), Math::max);
   }

@@ -80,7 +80,7 @@ public final class LargeJob {
   private final Map<String, ModelWorker> workers = new LinkedHashMap<>();
   private Consumer<KryoMessage> registry = message -> {};
   private JobStatus status;
-  private int mostNodes;
+  private int maxNodes;
   private long reports;
   private long attempts;
   private long heapBytes;
@@ -217,10 +217,10 @@ public final class LargeJob {
     /** Of the lists of nodes only the longest, or the run would be spent on them. */
     private void measure(KryoMessage message) {
       if (message instanceof OutputsAt news) {
-        if (news.nodes().size() <= mostNodes) {
+        if (news.nodes().size() <= maxNodes) {
           return;
         }
-        mostNodes = news.nodes().size();
+        maxNodes = news.nodes().size();
       }
       messageBytes = Math.max(messageBytes, codec.toBytes(message).length);
     }

@@ -39,13 +39,13 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
   /** The masters take 25 times as many, which a small flood still exceeds. */
   static final String SMALL_STASH = "pekko.persistence.typed.stash-capacity = 4\n";
 
-  private static final int LEAST_WORKERS = 2;
-  private static final int MOST_WORKERS = 100;
+  private static final int MIN_WORKERS = 2;
+  private static final int MAX_WORKERS = 100;
   private static final int PATH_LENGTH = 120;
   private static final List<JobKind> KINDS = List.of(JobKind.values());
   private static final List<String> OWNERS = List.of("owner1", "owner2");
   private static final Duration JOB_EVERY = Duration.ofMillis(1_300);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  private static final Duration CHECK_EVERY = Duration.ofMillis(200);
   private static final Duration LAST_JOB = Duration.ofMinutes(2);
   private static final Duration CLEAN_UP = Duration.ofSeconds(30);
 
@@ -78,9 +78,9 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
    * @throws IllegalArgumentException if they are too few or too many
    */
   public MapReduceSimulation withNodes(int nodes) {
-    if (nodes < LEAST_WORKERS || nodes > MOST_WORKERS) {
+    if (nodes < MIN_WORKERS || nodes > MAX_WORKERS) {
       throw new IllegalArgumentException(
-          "must be %s to %s, not %s".formatted(LEAST_WORKERS, MOST_WORKERS, nodes));
+          "must be %s to %s, not %s".formatted(MIN_WORKERS, MAX_WORKERS, nodes));
     }
     return new MapReduceSimulation(nodes, replay, trace);
   }
@@ -165,7 +165,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
 
   private static void trouble(Run run) {
     Sim sim = run.sim;
-    sim.every(LOOK_EVERY, run.owners::look);
+    sim.every(CHECK_EVERY, run.owners::check);
     UsualFaults faults = UsualFaults.begin(sim);
     Optional<Nemesis> further = furtherFaults(run);
     TwoPaths paths = TwoPaths.begin(sim);

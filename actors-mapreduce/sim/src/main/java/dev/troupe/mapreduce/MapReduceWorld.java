@@ -2,7 +2,7 @@ package dev.troupe.mapreduce;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.SpaceWatch;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
@@ -96,8 +96,8 @@ final class MapReduceWorld implements AutoCloseable {
   /** Tasks that the job's code has run to the end, in this order. */
   final List<AttemptId> ran = new ArrayList<>();
 
-  /** Tells each node's worker about the room on its disk. */
-  final Map<String, Consumer<RoomWatch.News>> roomListeners = new TreeMap<>();
+  /** Tells each node's worker about the space on its disk. */
+  final Map<String, Consumer<SpaceWatch.News>> spaceListeners = new TreeMap<>();
 
   /** Set before the run begins: all workers say that they have no JVM. */
   boolean cold;
@@ -226,7 +226,7 @@ final class MapReduceWorld implements AutoCloseable {
                           () -> clusterVersion,
                           status -> {}),
                       listener -> {
-                        roomListeners.put(world.nodeName(), listener);
+                        spaceListeners.put(world.nodeName(), listener);
                         return jobs -> {};
                       }),
                   "worker"));

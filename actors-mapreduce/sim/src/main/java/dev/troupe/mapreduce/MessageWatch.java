@@ -28,7 +28,7 @@ final class MessageWatch {
   private final Map<String, Set<AttemptId>> runsOn = new HashMap<>();
   private final Map<String, Set<AttemptId>> begun = new HashMap<>();
   private final Set<String> committed = new HashSet<>();
-  private final Map<String, Integer> lives = new HashMap<>();
+  private final Map<String, Integer> incarnations = new HashMap<>();
   private long attempts;
   private long again;
   private long doneAgain;
@@ -104,10 +104,10 @@ final class MessageWatch {
       backups++;
     }
     before.add(attempt);
-    int life = attempt.attempt() / AttemptId.NUMBERS_OF_A_LIFE;
-    int last = lives.getOrDefault(attempt.job(), 0);
-    recovered += life > last ? 1 : 0;
-    lives.put(attempt.job(), Math.max(life, last));
+    int incarnation = attempt.attempt() / AttemptId.NUMBERS_OF_AN_INCARNATION;
+    int last = incarnations.getOrDefault(attempt.job(), 0);
+    recovered += incarnation > last ? 1 : 0;
+    incarnations.put(attempt.job(), Math.max(incarnation, last));
   }
 
   /** How many different requests reduce tasks have sent to nodes. */

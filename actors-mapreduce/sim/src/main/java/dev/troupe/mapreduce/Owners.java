@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 final class Owners {
 
   /** After so long an answer is not waited for any more. */
-  private static final Duration PATIENCE = Duration.ofSeconds(6);
+  private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
   /** One owner of one job. */
   private static final class Interest {
@@ -23,18 +23,18 @@ final class Owners {
     final SimNode owner;
 
     /** How much of the job is done when its owner ends it. */
-    final double patience;
+    final double timeout;
 
-    int life;
+    int incarnation;
     Duration asked;
     boolean accepted;
     boolean tired;
     boolean ended;
 
-    Interest(PlannedJob job, SimNode owner, double patience) {
+    Interest(PlannedJob job, SimNode owner, double timeout) {
       this.job = job;
       this.owner = owner;
-      this.patience = patience;
+      this.timeout = timeout;
     }
 
     void heard(JobStatus status) {
@@ -42,7 +42,7 @@ final class Owners {
       ended = status.phase().isLast();
       tired =
           job.kind() == JobKind.KILLED
-              && (status.maps().part() + status.reduces().part()) / 2 >= patience;
+              && (status.maps().part() + status.reduces().part()) / 2 >= timeout;
     }
   }
 
@@ -67,12 +67,12 @@ final class Owners {
   }
 
   /** Each asks, if it does not wait for an answer. */
-  void look() {
+  void check() {
     for (Interest interest : interests) {
       boolean waits =
           interest.asked != null
-              && interest.life == interest.owner.lives()
-              && sim.now().minus(interest.asked).compareTo(PATIENCE) < 0;
+              && interest.incarnation == interest.owner.lives()
+              && sim.now().minus(interest.asked).compareTo(TIMEOUT) < 0;
       if (!interest.ended && !waits && interest.owner.isUp()) {
         ask(interest);
       }
@@ -83,7 +83,7 @@ final class Owners {
     PlannedJob job = interest.job;
     Duration asked = sim.now();
     interest.asked = asked;
-    interest.life = interest.owner.lives();
+    interest.incarnation = interest.owner.lives();
     submissions += interest.accepted ? 0 : 1;
     MapReduceWorld.ask(
         interest.owner,

@@ -95,7 +95,7 @@ public final class PaperFigures {
     judge.expect(job);
     sim.runFor(Duration.ofSeconds(2));
     owners.want(job, sim.node(OWNER));
-    sim.every(Duration.ofMillis(500), owners::look);
+    sim.every(Duration.ofMillis(500), owners::check);
     if (which == Case.TENTH_KILLED) {
       sim.runFor(TASK.multipliedBy(WAVES_OF_MAP_TASKS).dividedBy(2));
       // For good, with their map output: the paper's workers start again at once.

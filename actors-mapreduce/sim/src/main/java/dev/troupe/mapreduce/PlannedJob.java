@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 /** A job of a simulated run, and what must come of it. */
 record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
 
-  private static final int MOST_REDUCERS = 3;
-  private static final int MOST_WORDS = 900;
+  private static final int MAX_REDUCERS = 3;
+  private static final int MAX_WORDS = 900;
 
   /**
    * Draws a job, writes its input, and runs it in one thread.
@@ -31,8 +31,8 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
       FileStore store,
       Path scratch,
       RandomGenerator random) {
-    int words = (int) (MOST_WORDS * scale);
-    int reducers = (int) Math.ceil(MOST_REDUCERS * scale);
+    int words = (int) (MAX_WORDS * scale);
+    int reducers = (int) Math.ceil(MAX_REDUCERS * scale);
     String input = "/in/" + id;
     String plain = kind == JobKind.FOLDER ? "/plain/" + id : input;
     if (kind == JobKind.FOLDER) {
@@ -59,9 +59,9 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
   }
 
   /** Lines of short words, of which there are few different ones; the last may have no end. */
-  static String text(int mostWords, int deadlyLines, RandomGenerator random) {
+  static String text(int maxWords, int deadlyLines, RandomGenerator random) {
     List<String> lines = new ArrayList<>();
-    int words = random.nextInt(mostWords);
+    int words = random.nextInt(maxWords);
     for (int word = 0; word < words; ) {
       StringBuilder line = new StringBuilder();
       int inLine = random.nextInt(12);

@@ -13,7 +13,7 @@ final class RunOwner {
 
   static final Duration ASK_EVERY = Duration.ofMillis(200);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(6);
+  private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
   private final Sim sim;
   private final SimNode node;
@@ -54,7 +54,7 @@ final class RunOwner {
   }
 
   void ask() {
-    boolean waits = asked != null && sim.now().minus(asked).compareTo(PATIENCE) < 0;
+    boolean waits = asked != null && sim.now().minus(asked).compareTo(TIMEOUT) < 0;
     if (done || waits || !node.isUp()) {
       return;
     }

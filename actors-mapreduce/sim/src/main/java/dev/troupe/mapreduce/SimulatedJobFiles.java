@@ -36,10 +36,10 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 
 /**
- * One life of a node as a client of the shared file system. A request takes effect there whether or
- * not the node lives on; one that fails may have taken effect, or not.
+ * One incarnation of a node as a client of the shared file system. A request takes effect there
+ * whether or not the node lives on; one that fails may have taken effect, or not.
  *
- * @param random of this life
+ * @param random of this incarnation
  * @param node runs what completes
  * @param io runs what uses the local disk
  */

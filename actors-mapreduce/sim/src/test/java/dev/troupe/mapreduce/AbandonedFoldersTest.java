@@ -89,7 +89,7 @@ class AbandonedFoldersTest {
 
   @Test
   void itGoesThoughNoRegistryLivesThatLong() {
-    for (int life = 0; life < 3; life++) {
+    for (int incarnation = 0; incarnation < 3; incarnation++) {
       registry.crash();
       registry.restart();
       pass(15);

@@ -38,7 +38,7 @@ class JobInSimulationTest {
               "job", JobKind.PLACES, 1, world.store, world.scratch("job"), world.sim.random());
       judge.expect(job);
       owners.want(job, world.sim.node("owner"));
-      world.sim.every(Duration.ofMillis(100), owners::look);
+      world.sim.every(Duration.ofMillis(100), owners::check);
       world.sim.runUntil("the job ends", owners::areDone, Duration.ofMinutes(1));
 
       JobStatus end = judge.end("job");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.chain.ChainJob;
-import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.SpaceWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,7 @@ class NoRoomTest {
 
   @Test
   void fullWorkersCostNoAttempt() {
-    tell(new RoomWatch.Full("full"), "n1", "n2");
+    tell(new SpaceWatch.Full("full"), "n1", "n2");
     JobStatus end = run("job");
     assertThat(end.phase()).isEqualTo(JobPhase.DONE);
     assertThat(end.failures()).isZero();
@@ -44,20 +44,20 @@ class NoRoomTest {
 
   @Test
   void aJobFailsWithTheCauseWhileAllAreFull() {
-    tell(new RoomWatch.Full("3 MiB are free"), "n1", "n2", "n3");
+    tell(new SpaceWatch.Full("3 MiB are free"), "n1", "n2", "n3");
     assertThat(run("first").error()).contains("no room on any worker", "3 MiB are free");
     assertThat(jobs.world.ran).isEmpty();
-    tell(new RoomWatch.Enough(), "n2");
+    tell(new SpaceWatch.Enough(), "n2");
     assertThat(run("second").phase()).isEqualTo(JobPhase.DONE);
   }
 
   @Test
   void aJobWaitsWhileRoomIsBeingMade() {
-    tell(new RoomWatch.Freeing(), "n1", "n2", "n3");
+    tell(new SpaceWatch.Freeing(), "n1", "n2", "n3");
     submit("job");
     jobs.world.sim.runFor(Duration.ofSeconds(5));
     assertThat(jobs.world.ran).isEmpty();
-    tell(new RoomWatch.Enough(), "n3");
+    tell(new SpaceWatch.Enough(), "n3");
     assertThat(jobs.awaitEnd("job", LIMIT).phase()).isEqualTo(JobPhase.DONE);
   }
 
@@ -69,7 +69,7 @@ class NoRoomTest {
     for (int done = 1; done < tasks; done += 3) {
       String job = "job" + done;
       submitAndAwaitTasks(job, done);
-      tell(new RoomWatch.Evicted(job, "too large"), "n1", "n3");
+      tell(new SpaceWatch.Evicted(job, "too large"), "n1", "n3");
       assertThat(jobs.awaitEnd(job, LIMIT).error()).isEmpty();
       assertThat(parts(job)).hasSize(3).isEqualTo(parts("sound"));
     }
@@ -80,7 +80,7 @@ class NoRoomTest {
     submitAndAwaitTasks("job", 8);
     jobs.world.sim.node("n1").crash();
     assertThat(jobs.world.disk("n2").resolve("job")).exists();
-    tell(new RoomWatch.Evicted("job", "too large"), "n2");
+    tell(new SpaceWatch.Evicted("job", "too large"), "n2");
     jobs.world.sim.runFor(Duration.ofSeconds(1));
     assertThat(jobs.world.disk("n2").resolve("job")).doesNotExist();
   }
@@ -88,7 +88,7 @@ class NoRoomTest {
   @Test
   void aJobThatFitsNowhereFailsForGood() {
     submitAndAwaitTasks("job", 8);
-    tell(new RoomWatch.Evicted("job", "too large"), "n1", "n2", "n3");
+    tell(new SpaceWatch.Evicted("job", "too large"), "n1", "n2", "n3");
     assertThat(jobs.awaitEnd("job", Duration.ofSeconds(3)).error()).contains("too large");
     jobs.world.sim.node("n1").crash();
     jobs.world.sim.node("n1").restart();
@@ -99,7 +99,7 @@ class NoRoomTest {
   @Test
   void aChainThatNoWorkerHasRoomToDriveFails() {
     jobs.world.sim.runFor(Duration.ofSeconds(2));
-    tell(new RoomWatch.Full("the disk is full"), "n1", "n2", "n3");
+    tell(new SpaceWatch.Full("the disk is full"), "n1", "n2", "n3");
     jobs.world.sim.runFor(Duration.ofSeconds(2));
     var spec = OneOwner.spec("/text", "/chain").withParameters(Map.of(ChainJob.CLASS, "Copies"));
     String chain = jobs.ask(client -> client.submit("chain-0123456789abcdef", spec)).job();
@@ -108,8 +108,8 @@ class NoRoomTest {
         .contains("no room on any worker", "the disk is full");
   }
 
-  private void tell(RoomWatch.News news, String... nodes) {
-    Stream.of(nodes).forEach(node -> jobs.world.roomListeners.get(node).accept(news));
+  private void tell(SpaceWatch.News news, String... nodes) {
+    Stream.of(nodes).forEach(node -> jobs.world.spaceListeners.get(node).accept(news));
   }
 
   private void submit(String job) {

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 @SuppressWarnings("rawtypes") // Sum.class of a generic Sum<K> is the class of a raw type.
 public final class JobBuilder {
 
-  private static final int MOST_REDUCERS = 10_000;
+  private static final int MAX_REDUCERS = 10_000;
 
   private final Map<String, String> given;
   private final SortedMap<Integer, Class<?>> mappers = new TreeMap<>();
@@ -272,7 +272,7 @@ public final class JobBuilder {
     if (inputs.isEmpty()) {
       throw new IllegalArgumentException("the job has no input");
     }
-    int reduces = mapOnly ? 0 : (int) number("job.reducers", reducers, 0, MOST_REDUCERS);
+    int reduces = mapOnly ? 0 : (int) number("job.reducers", reducers, 0, MAX_REDUCERS);
     if (input == InputKind.TEXT || InputKinds.isInParameters(input)) {
       input = InputKinds.named(parameters).orElse(input);
     }

@@ -16,7 +16,7 @@ public final class JsonValue {
   private static final int LONGEST_SHOWN = 60;
 
   /** A number with a larger exponent keeps it in its text. */
-  private static final int MOST_ZEROS = 400;
+  private static final int MAX_ZEROS = 400;
 
   private final Object value;
 
@@ -70,7 +70,7 @@ public final class JsonValue {
       throw isNo("string");
     }
     // BigDecimal would write 0.0000001 as 1E-7.
-    return value instanceof BigDecimal decimal && Math.abs((long) decimal.scale()) <= MOST_ZEROS
+    return value instanceof BigDecimal decimal && Math.abs((long) decimal.scale()) <= MAX_ZEROS
         ? decimal.toPlainString()
         : value.toString();
   }

@@ -39,6 +39,6 @@ public interface Steps {
     return run(job, List.of(input.folder()), Map.of());
   }
 
-  /** Deletes a step's output before the chain ends, so that a long chain needs little room. */
+  /** Deletes a step's output before the chain ends, so that a long chain needs little space. */
   void delete(Step step) throws InterruptedException;
 }

@@ -36,7 +36,7 @@ public final class CommitNotes {
   public static final String KEEPS_COLUMNS = "job.output.keeps-columns";
 
   private static final String CHANGE = "the table has changed: ";
-  private static final int MOST_CHANGES = 20;
+  private static final int MAX_CHANGES = 20;
   private static final int LONGEST = 160;
 
   private static final String SAVED = "/notes";
@@ -111,11 +111,11 @@ public final class CommitNotes {
   private static Map<String, Long> counters(List<String> changes) {
     Map<String, Long> counters = new TreeMap<>();
     changes.stream()
-        .limit(MOST_CHANGES)
+        .limit(MAX_CHANGES)
         .forEach(one -> counters.put(CHANGE + BadValue.shortened(one, LONGEST), 1L));
-    if (changes.size() > MOST_CHANGES) {
+    if (changes.size() > MAX_CHANGES) {
       counters.put(
-          CHANGE + "there are %s more changes".formatted(changes.size() - MOST_CHANGES), 1L);
+          CHANGE + "there are %s more changes".formatted(changes.size() - MAX_CHANGES), 1L);
     }
     return counters;
   }

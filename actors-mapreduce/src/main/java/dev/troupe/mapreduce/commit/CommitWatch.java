@@ -24,10 +24,10 @@ import java.util.function.Supplier;
 public record CommitWatch(List<String> inputs, Function<String, CompletionStage<Long>> timeOf) {
 
   /** After so many looks the table changes faster than it can be listed. */
-  public static final int MOST_LOOKS = 30;
+  public static final int MAX_LOOKS = 30;
 
   /** Of more paths, their folders are watched. */
-  private static final int MOST_PATHS = 16;
+  private static final int MAX_PATHS = 16;
 
   /** An input that makes no sense is left to whoever lists it. */
   public static CommitWatch of(JobFiles files, List<String> inputs) {
@@ -57,29 +57,29 @@ public record CommitWatch(List<String> inputs, Function<String, CompletionStage<
   }
 
   private String topmost(String input) {
-    if (!PathPattern.isPattern(input) && inputs.size() <= MOST_PATHS) {
+    if (!PathPattern.isPattern(input) && inputs.size() <= MAX_PATHS) {
       return input;
     }
     String literal = input.split("[*?\\[{]", 2)[0];
     return literal.substring(0, Math.max(0, literal.lastIndexOf('/'))).replaceFirst("^$", "/");
   }
 
-  /** Repeats a look until no commit has come while it lasted. */
-  public <T> CompletionStage<T> atOneMoment(Supplier<CompletionStage<T>> look) {
-    return times().thenCompose(before -> look(look, before, MOST_LOOKS));
+  /** Repeats a check until no commit has come while it lasted. */
+  public <T> CompletionStage<T> atOneMoment(Supplier<CompletionStage<T>> check) {
+    return times().thenCompose(before -> check(check, before, MAX_LOOKS));
   }
 
-  private <T> CompletionStage<T> look(
-      Supplier<CompletionStage<T>> look, List<Long> before, int left) {
+  private <T> CompletionStage<T> check(
+      Supplier<CompletionStage<T>> check, List<Long> before, int left) {
     if (left == 0) {
       throw tooFast();
     }
-    CompletionStage<T> result = look.get();
-    // A look also fails if a commit takes a folder away under it.
+    CompletionStage<T> result = check.get();
+    // A check also fails if a commit takes a folder away under it.
     return result
         .handle((value, failure) -> before)
         .thenCompose(ended -> times())
-        .thenCompose(after -> after.equals(before) ? result : look(look, after, left - 1));
+        .thenCompose(after -> after.equals(before) ? result : check(check, after, left - 1));
   }
 
   public JobFilesException tooFast() {

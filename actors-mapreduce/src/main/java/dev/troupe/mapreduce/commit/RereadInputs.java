@@ -21,7 +21,7 @@ public final class RereadInputs {
   /** With an input's position in a stage: another stage reads it too. */
   public static final String PREFIX = "job.stage.reread.";
 
-  private static final int MOST_BYTES = 1_000;
+  private static final int MAX_BYTES = 1_000;
 
   private RereadInputs() {}
 
@@ -59,7 +59,7 @@ public final class RereadInputs {
             noted ->
                 noted
                     ? files
-                        .head(note, MOST_BYTES)
+                        .head(note, MAX_BYTES)
                         .thenApply(first -> ifSame(input, new String(first, UTF_8), now))
                     : files.write(note, now.getBytes(UTF_8)));
   }

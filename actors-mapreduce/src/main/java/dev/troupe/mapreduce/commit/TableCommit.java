@@ -30,8 +30,8 @@ public record TableCommit(JobFiles files, TableWrite write) {
   /** The planner's parameter with the path of a job's {@link Begun}. */
   public static final String BEGUN = "job.output.begun";
 
-  private static final int MOST_STATE_BYTES = 4 << 20;
-  private static final int MOST_TRIES = 50;
+  private static final int MAX_STATE_BYTES = 4 << 20;
+  private static final int MAX_TRIES = 50;
 
   private static final Pattern PART = Pattern.compile("(?s)(.*/part-[mr]-\\d+)((?:\\.\\w+)*)");
 
@@ -115,7 +115,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
   }
 
   private Begun ifSmall(Begun begun) {
-    if (begun.bytes().length >= MOST_STATE_BYTES) {
+    if (begun.bytes().length >= MAX_STATE_BYTES) {
       throw new InvalidJobException(
           write.table() + " has too many folders for one run to replace; name a part of it");
     }
@@ -124,7 +124,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
 
   /** Reads what {@link #begin} has found from its file. */
   public CompletionStage<Begun> begun(String path) {
-    return files.head(path, MOST_STATE_BYTES).thenApply(Begun::of);
+    return files.head(path, MAX_STATE_BYTES).thenApply(Begun::of);
   }
 
   /**
@@ -165,7 +165,7 @@ public record TableCommit(JobFiles files, TableWrite write) {
                     ? noNotes()
                     : tagParts(staged, begun)
                         .thenCompose(tagged -> Unconfirmed.stage(files, write, staged))
-                        .thenCompose(ready -> tries(begun.state().get(), staged, MOST_TRIES)));
+                        .thenCompose(ready -> tries(begun.state().get(), staged, MAX_TRIES)));
   }
 
   private CompletionStage<Map<String, Long>> tries(String state, String staged, int left) {

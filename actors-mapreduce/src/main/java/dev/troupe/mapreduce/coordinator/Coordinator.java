@@ -104,7 +104,7 @@ public final class Coordinator
   /** Users configure this logger by the name that the README gives. */
   private static final Logger LOG = LoggerFactory.getLogger("dev.troupe.mapreduce.Coordinator");
 
-  private static final int LEAST_EVENTS_BETWEEN_SNAPSHOTS = 1_000;
+  private static final int MIN_EVENTS_BETWEEN_SNAPSHOTS = 1_000;
 
   /** A snapshot grows with the job, so a large job must not take more of them. */
   private static final int SNAPSHOTS_OF_A_LARGE_JOB = 8;
@@ -163,7 +163,7 @@ public final class Coordinator
   @Override
   public RetentionCriteria retentionCriteria() {
     int events =
-        Math.max(LEAST_EVENTS_BETWEEN_SNAPSHOTS, setup.splits().size() / SNAPSHOTS_OF_A_LARGE_JOB);
+        Math.max(MIN_EVENTS_BETWEEN_SNAPSHOTS, setup.splits().size() / SNAPSHOTS_OF_A_LARGE_JOB);
     return snapshotEvery(events);
   }
 
@@ -272,7 +272,7 @@ public final class Coordinator
     if (placed.asked() == 1 || placed.locality() != Locality.NONE) {
       scheduler.placed(placed.locality());
     }
-    Rules.locateAgain(placed.asked(), placed.whole(), state.progress.lives() > 0)
+    Rules.locateAgain(placed.asked(), placed.whole(), state.progress.incarnations() > 0)
         .ifPresent(
             pause ->
                 timers.startSingleTimer(
@@ -368,9 +368,9 @@ public final class Coordinator
     if (lostRight.isPresent() && !(state instanceof Committing)) {
       return finish(state, lostRight.get());
     }
-    Optional<String> noRoom = scheduler.checkRoom();
-    if (noRoom.isPresent() && !(state instanceof Committing)) {
-      return finish(state, noRoom.get());
+    Optional<String> noSpace = scheduler.checkSpace();
+    if (noSpace.isPresent() && !(state instanceof Committing)) {
+      return finish(state, noSpace.get());
     }
     ReportReader reader = reader(state);
     reader.givenUp(scheduler.checkWorkers());

@@ -55,7 +55,7 @@ final class OfferedSlots {
   }
 
   /** How many more tasks of the kind the worker gets; never more than {@link Worker} takes. */
-  int room(WorkerReport worker, Kind kind, Kind phase) {
+  int space(WorkerReport worker, Kind kind, Kind phase) {
     String node = worker.worker().node();
     Offer offer = offers.get(node);
     int free = offer == null ? worker.freeSlots() : Math.min(worker.freeSlots(), offer.slots());
@@ -83,7 +83,7 @@ final class OfferedSlots {
       }
       unanswered.remove(node);
       if (worker == null
-          || (room(worker, phase, phase) > 0 && count(node, all -> !all.isSeen()) == 0)) {
+          || (space(worker, phase, phase) > 0 && count(node, all -> !all.isSeen()) == 0)) {
         setup.declined().accept(offers.get(node));
       }
     }

@@ -26,7 +26,7 @@ final class OutputDirectory {
   OutputDirectory(Setup setup, State state) {
     this.setup = setup;
     this.state = state;
-    this.nodes = new OutputNodes(setup.splits().size(), state.lives());
+    this.nodes = new OutputNodes(setup.splits().size(), state.incarnations());
     if (!setup.spec().isMapOnly()) {
       state.maps().values().forEach(this::add);
     }
@@ -100,7 +100,7 @@ final class OutputDirectory {
         missed.add(done);
       }
     }
-    if (reduce.missing().size() >= AttemptReport.MOST_MISSING) {
+    if (reduce.missing().size() >= AttemptReport.MAX_MISSING) {
       // The list is cut: a node has lost too much to make it again in such small steps.
       return on(missed.stream().map(done -> done.worker().node()).collect(Collectors.toSet()));
     }

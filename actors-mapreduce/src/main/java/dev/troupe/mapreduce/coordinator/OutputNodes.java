@@ -27,8 +27,8 @@ final class OutputNodes {
    */
   static final int ROUNDS = 8;
 
-  private static final int MOST_NODES_IN_A_MESSAGE = 1_000;
-  private static final int MOST_DAMAGED = 4_096;
+  private static final int MAX_NODES_IN_A_MESSAGE = 1_000;
+  private static final int MAX_DAMAGED = 4_096;
 
   private final int maps;
   private final Map<String, OutputNode> nodes = new HashMap<>();
@@ -46,11 +46,11 @@ final class OutputNodes {
   private long announced;
 
   /**
-   * @param lives of the coordinator; its versions are above those of all earlier ones
+   * @param incarnations of the coordinator; its versions are above those of all earlier ones
    */
-  OutputNodes(int maps, int lives) {
+  OutputNodes(int maps, int incarnations) {
     this.maps = maps;
-    this.version = (long) lives << Integer.SIZE;
+    this.version = (long) incarnations << Integer.SIZE;
   }
 
   /** A map task is done. */
@@ -83,7 +83,7 @@ final class OutputNodes {
   /** Its node would go on giving it away, so reduce tasks must refuse it. */
   void damaged(MissingOutput output) {
     damaged =
-        Stream.concat(Stream.of(output), damaged.stream()).distinct().limit(MOST_DAMAGED).toList();
+        Stream.concat(Stream.of(output), damaged.stream()).distinct().limit(MAX_DAMAGED).toList();
   }
 
   void announce() {
@@ -112,7 +112,7 @@ final class OutputNodes {
             known,
             first ->
                 byVersion.tailMap(known, false).values().stream()
-                    .limit(MOST_NODES_IN_A_MESSAGE)
+                    .limit(MAX_NODES_IN_A_MESSAGE)
                     .toList());
     long last = page.isEmpty() ? version : page.get(page.size() - 1).version();
     return new OutputsAt(reduce, known, last, page, last == version && outputs == maps, damaged);

@@ -55,7 +55,7 @@ final class ReportReader {
     this.outputs = scheduler.outputs();
   }
 
-  /** Reads the reports that have come, as many as one write has room for. */
+  /** Reads the reports that have come, as many as one write has space for. */
   void readReports() {
     while (scheduler.hasUnread() && bytes < FULL_BYTES) {
       WorkerReport report = scheduler.nextUnread();
@@ -178,9 +178,9 @@ final class ReportReader {
     String times = failures == 1 ? "" : " " + failures + " times";
     String trace = fault.trace().isBlank() ? "" : "\n" + fault.trace().stripTrailing();
     String limit =
-        trouble.deadly().size() < TaskTrouble.MOST_DEADLY
+        trouble.deadly().size() < TaskTrouble.MAX_DEADLY
             ? ""
-            : ", and skips no more than " + TaskTrouble.MOST_DEADLY + " records";
+            : ", and skips no more than " + TaskTrouble.MAX_DEADLY + " records";
     return trouble.task() + " has failed" + times + limit + ": " + fault.text() + trace;
   }
 

@@ -27,7 +27,7 @@ final class Rules {
   private static final int ASKED_AFTER_TAKEOVER = 2;
 
   /** The nine pauses take over eight minutes, which is far more than a master needs. */
-  private static final int MOST_ASKED = 10;
+  private static final int MAX_ASKED = 10;
 
   private static final long TINY_INPUT_BYTES = 64 << 10;
 
@@ -139,7 +139,7 @@ final class Rules {
    */
   static Optional<Duration> locateAgain(int asked, boolean whole, boolean tookOver) {
     boolean doubtful = !whole || (tookOver && asked <= ASKED_AFTER_TAKEOVER);
-    return doubtful && asked < MOST_ASKED
+    return doubtful && asked < MAX_ASKED
         ? Optional.of(Duration.ofSeconds(1L << (asked - 1)))
         : Optional.empty();
   }
@@ -158,14 +158,14 @@ final class Rules {
    * @param nearEnd whether no other task waits for a worker
    */
   static boolean wantsAnother(
-      Patience patience, long runningNanos, long stillNanos, long medianNanos, boolean nearEnd) {
-    if (stillNanos >= patience.stallTimeout().toNanos()) {
+      Patience timeout, long runningNanos, long stillNanos, long medianNanos, boolean nearEnd) {
+    if (stillNanos >= timeout.stallTimeout().toNanos()) {
       return true;
     }
-    if (medianNanos == 0 || runningNanos < patience.slowLeast().toNanos()) {
+    if (medianNanos == 0 || runningNanos < timeout.slowLeast().toNanos()) {
       return false;
     }
-    double factor = nearEnd ? patience.backupFactor() : patience.slowFactor();
+    double factor = nearEnd ? timeout.backupFactor() : timeout.slowFactor();
     return runningNanos >= factor * medianNanos;
   }
 

@@ -52,7 +52,7 @@ final class Scheduler {
   /** Empty until the file system has told where the input is. */
   private final Map<Kind, WaitingTasks> waiting = new EnumMap<>(Kind.class);
 
-  /** Nodes that may have room for a task of the kind; all others are full. */
+  /** Nodes that may have space for a task of the kind; all others are full. */
   private final Map<Kind, Set<String>> mayBeFree = new EnumMap<>(Kind.class);
 
   /** Tasks that wait for a second attempt beside their first (§3.6). */
@@ -60,13 +60,13 @@ final class Scheduler {
 
   private final Set<TaskId> moving = new TreeSet<>();
 
-  /** The workers whose disks have room for the job. */
-  private final Set<String> withRoom = new TreeSet<>();
+  /** The workers whose disks have space for the job. */
+  private final Set<String> withSpace = new TreeSet<>();
 
-  /** By the life of a worker: why it cannot run the job's version of the code. */
+  /** By the incarnation of a worker: why it cannot run the job's version of the code. */
   private final Map<Long, String> otherCode = new HashMap<>();
 
-  private OptionalLong withoutRoomSince = OptionalLong.empty();
+  private OptionalLong withoutSpaceSince = OptionalLong.empty();
   private OptionalLong reducingSince = OptionalLong.empty();
   private Locality locality = Locality.NONE;
 
@@ -137,16 +137,16 @@ final class Scheduler {
       return;
     }
     slots.take(report);
-    if (report.noRoomFor(setup.job()).isEmpty() && !otherCode.containsKey(report.life())) {
-      withRoom.add(report.worker().node());
+    if (report.noSpaceFor(setup.job()).isEmpty() && !otherCode.containsKey(report.incarnation())) {
+      withSpace.add(report.worker().node());
     } else {
-      withRoom.remove(report.worker().node());
+      withSpace.remove(report.worker().node());
     }
     Set<AttemptId> told = new HashSet<>();
     report.attempts().forEach(attempt -> told.add(attempt.id()));
     for (Attempt attempt : tasks.on(report.worker().node())) {
       boolean overdue = attempt.isSeen() || now - attempt.sinceNanos() > twoReports().toNanos();
-      if (attempt.life != report.life() || (overdue && !told.contains(attempt.id))) {
+      if (attempt.incarnation != report.incarnation() || (overdue && !told.contains(attempt.id))) {
         end(attempt, AttemptOutcome.LOST, "");
       } else if (report.declined().contains(attempt.id) && !told.contains(attempt.id)) {
         end(attempt, AttemptOutcome.STOPPED, "");
@@ -199,7 +199,7 @@ final class Scheduler {
   /** What its worker did is to be done elsewhere (§3.3). */
   private void nodeLost(String node) {
     workers.lose(node, now());
-    withRoom.remove(node);
+    withSpace.remove(node);
     tasks.on(node).forEach(attempt -> end(attempt, AttemptOutcome.LOST, ""));
   }
 
@@ -209,29 +209,29 @@ final class Scheduler {
     return workers.giveUp(now(), setup.settings().returnTimeout());
   }
 
-  /** Why the job must fail, once no worker has had room for so long that all have reported. */
-  Optional<String> checkRoom() {
-    if (!withRoom.isEmpty()
+  /** Why the job must fail, once no worker has had space for so long that all have reported. */
+  Optional<String> checkSpace() {
+    if (!withSpace.isEmpty()
         || workers.nodes().isEmpty()
         || !(waits(Kind.MAP) || waits(Kind.REDUCE))) {
-      withoutRoomSince = OptionalLong.empty();
+      withoutSpaceSince = OptionalLong.empty();
       return Optional.empty();
     }
-    // From the first check that finds no room, so that an earlier pause of this process does not
+    // From the first check that finds no space, so that an earlier pause of this process does not
     // count.
     long now = now();
-    withoutRoomSince = OptionalLong.of(withoutRoomSince.orElse(now));
-    if (now - withoutRoomSince.getAsLong() < setup.settings().workerTimeout().toNanos()) {
+    withoutSpaceSince = OptionalLong.of(withoutSpaceSince.orElse(now));
+    if (now - withoutSpaceSince.getAsLong() < setup.settings().workerTimeout().toNanos()) {
       return Optional.empty();
     }
     String node = Collections.min(workers.nodes());
-    if (otherCode.containsKey(workers.report(node).life())) {
-      String cause = otherCode.get(workers.report(node).life());
+    if (otherCode.containsKey(workers.report(node).incarnation())) {
+      String cause = otherCode.get(workers.report(node).incarnation());
       return Optional.of("no worker can run the job; on " + node + ", " + cause);
     } else if (!workers.report(node).takesOwnerOf(setup.job())) {
       return Optional.of(workers.report(node).sandboxRefusal());
     }
-    String cause = workers.report(node).noRoomFor(setup.job());
+    String cause = workers.report(node).noSpaceFor(setup.job());
     return Optional.of("no room on any worker, such as " + node + ": " + cause);
   }
 
@@ -255,7 +255,7 @@ final class Scheduler {
   // ---- attempts that begin and end
 
   private Attempt begin(AttemptId id, WorkerReport worker) {
-    Attempt attempt = tasks.begin(id, worker.worker(), worker.life(), now());
+    Attempt attempt = tasks.begin(id, worker.worker(), worker.incarnation(), now());
     slow.remove(id.task());
     update(id.task());
     setup.attempts().changed(id, worker.worker().node(), AttemptOutcome.RUNNING, "");
@@ -295,8 +295,8 @@ final class Scheduler {
   void foundOtherCode(AttemptId id, String why) {
     Attempt attempt = tasks.find(id);
     if (attempt != null) {
-      otherCode.put(attempt.life, why);
-      withRoom.remove(attempt.worker.node());
+      otherCode.put(attempt.incarnation, why);
+      withSpace.remove(attempt.worker.node());
       failed(id, AttemptOutcome.STOPPED, why);
     }
   }
@@ -359,12 +359,13 @@ final class Scheduler {
     List<Free> free = new ArrayList<>();
     for (String node : List.copyOf(mayBeFree.get(kind))) {
       WorkerReport worker = workers.report(node);
-      boolean fits = withRoom.contains(node) && RestartedJobs.mayRun(setup.spec(), worker.format());
-      int room = fits ? slots.room(worker, kind, phase) : 0;
-      if (room <= 0) {
+      boolean fits =
+          withSpace.contains(node) && RestartedJobs.mayRun(setup.spec(), worker.format());
+      int space = fits ? slots.space(worker, kind, phase) : 0;
+      if (space <= 0) {
         mayBeFree.get(kind).remove(node);
       } else if (!warmOnly || !worker.cold() || outputs.nodes().contains(node)) {
-        free.add(new Free(worker.worker(), worker.rack(), room));
+        free.add(new Free(worker.worker(), worker.rack(), space));
       }
     }
     List<Assignment> assigned =
@@ -374,7 +375,7 @@ final class Scheduler {
             workers::rack,
             number ->
                 tasks.avoid(
-                    new TaskId(kind, number), withRoom, setup.settings().patience(), now()));
+                    new TaskId(kind, number), withSpace, setup.settings().patience(), now()));
     assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
   }
 
@@ -390,7 +391,8 @@ final class Scheduler {
 
   private void run(TaskId task, Address worker) {
     int first =
-        RestartedJobs.firstAttempt(setup.spec()) + state.lives() * AttemptId.NUMBERS_OF_A_LIFE;
+        RestartedJobs.firstAttempt(setup.spec())
+            + state.incarnations() * AttemptId.NUMBERS_OF_AN_INCARNATION;
     AttemptId id = new AttemptId(setup.job(), task, first + tasks.nextTry(task));
     begin(id, workers.report(worker.node()));
     List<Long> skip = state.trouble(task).skip(setup.spec().skipBadRecords());

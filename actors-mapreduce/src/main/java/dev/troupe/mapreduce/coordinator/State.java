@@ -35,7 +35,7 @@ import java.util.TreeSet;
 final class State {
 
   /** The status with all counters must fit into one message. */
-  private static final int MOST_LETTERS_OF_COUNTERS = 200_000;
+  private static final int MAX_LETTERS_OF_COUNTERS = 200_000;
 
   static final String LEFT_OUT = "counts left out, as the job has too many counters";
 
@@ -49,7 +49,7 @@ final class State {
   private final Map<Address, Address> workers = new HashMap<>();
 
   private String job = "";
-  private int lives;
+  private int incarnations;
   private final NavigableMap<Integer, MapFinished> maps = new TreeMap<>();
 
   /** Finished map tasks whose output is gone; what they have counted stays the job's. */
@@ -71,7 +71,7 @@ final class State {
         next.job = began.job();
         return next;
       }
-      lives++;
+      incarnations++;
     } else if (event instanceof MapFinished finished) {
       finish(finished);
     } else if (event instanceof MapsLost gone) {
@@ -113,7 +113,7 @@ final class State {
           if (sums.containsKey(name) || Counters.isOfEngine(name)) {
             sums.merge(name, amount, Long::sum);
 
-          } else if (letters >= MOST_LETTERS_OF_COUNTERS) {
+          } else if (letters >= MAX_LETTERS_OF_COUNTERS) {
             sums.merge(LEFT_OUT, 1L, Long::sum);
           } else {
             sums.put(name, amount);
@@ -134,8 +134,8 @@ final class State {
   }
 
   /** How often the coordinator has begun again with this job. */
-  int lives() {
-    return lives;
+  int incarnations() {
+    return incarnations;
   }
 
   /** Finished map tasks by number. */
@@ -183,7 +183,7 @@ final class State {
   JobSnapshot toSnapshot() {
     return new JobSnapshot(
         job,
-        lives,
+        incarnations,
         byWorker(maps.values()),
         byWorker(lost.values()),
         List.copyOf(reduces),
@@ -210,7 +210,7 @@ final class State {
   static State of(JobSnapshot saved) {
     State state = new State();
     state.job = saved.job();
-    state.lives = saved.lives();
+    state.incarnations = saved.incarnations();
     saved.troubles().forEach(trouble -> state.troubles.put(trouble.task(), trouble));
     state.failures = saved.failures();
     state.end = saved.end();

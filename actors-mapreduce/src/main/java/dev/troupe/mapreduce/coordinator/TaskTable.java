@@ -24,7 +24,7 @@ import java.util.TreeSet;
 final class TaskTable {
 
   /** How many attempts of one task go on at once. */
-  private static final int MOST_AT_ONCE = 2;
+  private static final int MAX_AT_ONCE = 2;
 
   /** Of how many tasks, the latest, the median is taken. */
   private static final int DURATIONS = 1_000;
@@ -33,15 +33,15 @@ final class TaskTable {
   static final class Attempt {
     final AttemptId id;
     final Address worker;
-    final long life;
+    final long incarnation;
     private long sinceNanos;
     private long movedNanos;
     private AttemptReport last;
 
-    private Attempt(AttemptId id, Address worker, long life, long now) {
+    private Attempt(AttemptId id, Address worker, long incarnation, long now) {
       this.id = id;
       this.worker = worker;
-      this.life = life;
+      this.incarnation = incarnation;
       this.sinceNanos = now;
       this.movedNanos = now;
     }
@@ -101,13 +101,15 @@ final class TaskTable {
     tried.put(TaskId.Kind.REDUCE, new int[reduces]);
   }
 
-  /** How many attempts of the task this life of the coordinator has begun; counts one more. */
+  /**
+   * How many attempts of the task this incarnation of the coordinator has begun; counts one more.
+   */
   int nextTry(TaskId task) {
     return tried.get(task.kind())[task.number()]++;
   }
 
-  Attempt begin(AttemptId id, Address worker, long life, long now) {
-    Attempt attempt = new Attempt(id, worker, life, now);
+  Attempt begin(AttemptId id, Address worker, long incarnation, long now) {
+    Attempt attempt = new Attempt(id, worker, incarnation, now);
     running.computeIfAbsent(id.task(), task -> new ArrayList<>()).add(attempt);
     byNode.computeIfAbsent(worker.node(), node -> new ArrayList<>()).add(attempt);
     return attempt;
@@ -183,12 +185,12 @@ final class TaskTable {
    * only if no other node is left and no attempt moves: backups on a full disk would use up the
    * job's attempts.
    */
-  Set<String> avoid(TaskId task, Set<String> nodes, Patience patience, long now) {
+  Set<String> avoid(TaskId task, Set<String> nodes, Patience timeout, long now) {
     Set<String> busy = new TreeSet<>();
     of(task).forEach(attempt -> busy.add(attempt.worker.node()));
     Set<String> used = new TreeSet<>(failedOn.getOrDefault(task, Set.of()));
     used.addAll(busy);
-    long stall = patience.stallTimeout().toNanos();
+    long stall = timeout.stallTimeout().toNanos();
     boolean moves = of(task).stream().anyMatch(attempt -> now - attempt.movedNanos < stall);
     return !moves && used.containsAll(nodes) ? busy : used;
   }
@@ -198,18 +200,18 @@ final class TaskTable {
    *
    * @param nearEnd whether no other task waits for a worker
    */
-  List<TaskId> slow(TaskId.Kind kind, Patience patience, boolean nearEnd, long now) {
+  List<TaskId> slow(TaskId.Kind kind, Patience timeout, boolean nearEnd, long now) {
     long median = Rules.median(durations.getOrDefault(kind, new ArrayDeque<>()));
     List<TaskId> slow = new ArrayList<>();
     running.forEach(
         (task, attempts) -> {
           if (task.kind() == kind
-              && attempts.size() < MOST_AT_ONCE
+              && attempts.size() < MAX_AT_ONCE
               && attempts.stream()
                   .allMatch(
                       attempt ->
                           Rules.wantsAnother(
-                              patience,
+                              timeout,
                               now - attempt.sinceNanos,
                               now - attempt.movedNanos,
                               median,

@@ -29,7 +29,7 @@ final class WorkerTable {
     String node = report.worker().node();
     Known before = known.get(node);
     if (before != null
-        && before.report().life() == report.life()
+        && before.report().incarnation() == report.incarnation()
         && before.report().number() >= report.number()) {
       return false;
     }

@@ -19,7 +19,7 @@ public final class Words {
   public static final int LONGEST = 40;
 
   /** No language has more marks in a row (UAX 15, §13), and sorting them takes quadratic time. */
-  private static final int MOST_MARKS = 30;
+  private static final int MAX_MARKS = 30;
 
   private static final int ZERO_WIDTH_SPACE = 0x200b;
   private static final int ZERO_WIDTH_NON_JOINER = 0x200c;
@@ -72,7 +72,7 @@ public final class Words {
         letters.appendCodePoint(point);
         marks = 0;
       } else if (isMark(point)) {
-        if (++marks <= MOST_MARKS) {
+        if (++marks <= MAX_MARKS) {
           letters.appendCodePoint(point);
         }
       } else if (Character.getType(point) != Character.FORMAT || point == ZERO_WIDTH_SPACE) {

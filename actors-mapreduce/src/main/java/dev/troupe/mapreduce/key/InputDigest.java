@@ -31,11 +31,11 @@ public final class InputDigest {
   public static final String PARAMETER = "job.key.input";
 
   /** More would hold up the run, so the files' ids stand for their content then. */
-  private static final long MOST_BYTES = 256 << 20;
+  private static final long MAX_BYTES = 256 << 20;
 
-  private static final int MOST_FILES = 2_000;
+  private static final int MAX_FILES = 2_000;
   private static final int PIECE = 1 << 20;
-  private static final int MOST_FIELDS = 3;
+  private static final int MAX_FIELDS = 3;
 
   /** Of all fields together. Their number stands above them. */
   private static final int BITS = 60;
@@ -74,9 +74,9 @@ public final class InputDigest {
             found -> {
               List<FileTree.Entry> all = found.stream().flatMap(List::stream).toList();
               boolean reads =
-                  all.size() <= MOST_FILES
-                      && all.stream().mapToLong(FileTree.Entry::length).sum() <= MOST_BYTES;
-              int fields = Math.min(MOST_FIELDS, found.size());
+                  all.size() <= MAX_FILES
+                      && all.stream().mapToLong(FileTree.Entry::length).sum() <= MAX_BYTES;
+              int fields = Math.min(MAX_FIELDS, found.size());
               CompletionStage<Long> digest = completedStage((long) fields << BITS);
               for (int i = 0; i < fields; i++) {
                 int index = i;

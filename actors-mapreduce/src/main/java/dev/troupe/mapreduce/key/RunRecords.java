@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public final class RunRecords {
   private static final String MARK = "~";
   private static final int FOLDER_DIGITS = 8;
-  private static final int MOST_FOLDERS = 12;
+  private static final int MAX_FOLDERS = 12;
   private static final Pattern RECORD =
       Pattern.compile("([^~]+)~(\\d{0,19})~(\\w*)~(\\d{1,9})~((?:\\w{8})*)");
 
@@ -85,7 +85,7 @@ public final class RunRecords {
   }
 
   private static Files files(String tag, Set<String> folders, Map<String, Integer> ofTag) {
-    boolean all = folders.size() > MOST_FOLDERS;
+    boolean all = folders.size() > MAX_FOLDERS;
     return new Files(
         tag,
         (all ? ofTag.keySet() : folders).stream().mapToInt(ofTag::get).sum(),

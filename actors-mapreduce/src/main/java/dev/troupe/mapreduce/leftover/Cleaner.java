@@ -20,7 +20,7 @@ public final class Cleaner<C> {
   /** Its messages to itself, which the registry hands back. */
   public sealed interface Step {}
 
-  private enum Look implements Step {
+  private enum Check implements Step {
     FOR_ENDED,
     FOR_ABANDONED
   }
@@ -63,12 +63,12 @@ public final class Cleaner<C> {
 
   /** Looks for what ended jobs have left behind. */
   public void tidyUp() {
-    registry.getSelf().tell(asCommand.apply(Look.FOR_ENDED));
+    registry.getSelf().tell(asCommand.apply(Check.FOR_ENDED));
   }
 
   /** Begins to look regularly for what killed commands have left behind. */
   public void sweepLater() {
-    timers.startSingleTimer(asCommand.apply(Look.FOR_ABANDONED), FolderSweep.INTERVAL);
+    timers.startSingleTimer(asCommand.apply(Check.FOR_ABANDONED), FolderSweep.INTERVAL);
   }
 
   public void take(RegistryState state, Step step) {
@@ -76,11 +76,11 @@ public final class Cleaner<C> {
       onFound(state, found);
     } else if (step instanceof Swept swept) {
       onSwept(state, swept);
-    } else if (step == Look.FOR_ENDED) {
+    } else if (step == Check.FOR_ENDED) {
       registry.pipeToSelf(
           files.names(JobPaths.ROOT), (names, failure) -> asCommand.apply(new Found(names)));
     } else {
-      registry.pipeToSelf(sweep.look(), (changes, failure) -> asCommand.apply(new Swept(changes)));
+      registry.pipeToSelf(sweep.check(), (changes, failure) -> asCommand.apply(new Swept(changes)));
     }
   }
 
@@ -95,7 +95,7 @@ public final class Cleaner<C> {
                 .toList();
     left.forEach(job -> files.delete(JobPaths.folder(job)));
     if (found.names() == null || !left.isEmpty()) {
-      registry.scheduleOnce(againAfter, registry.getSelf(), asCommand.apply(Look.FOR_ENDED));
+      registry.scheduleOnce(againAfter, registry.getSelf(), asCommand.apply(Check.FOR_ENDED));
     }
   }
 

@@ -34,7 +34,7 @@ public final class FolderLease implements AutoCloseable {
     try {
       while (!closed.await(every.toMillis(), TimeUnit.MILLISECONDS)) {
         try {
-          // Without bytes it needs no room on a full disk.
+          // Without bytes it needs no space on a full disk.
           files.write(path, new byte[0]).toCompletableFuture().get();
         } catch (ExecutionException | RuntimeException e) {
           LoggerFactory.getLogger(FolderLease.class)

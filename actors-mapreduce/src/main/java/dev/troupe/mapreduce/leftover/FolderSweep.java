@@ -24,13 +24,13 @@ import java.util.function.Predicate;
  */
 public final class FolderSweep {
 
-  /** Between two looks. */
+  /** Between two checks. */
   public static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration LONGEST_WATCH = Duration.ofMinutes(10);
 
   /** Further folders get their turn when these have gone. */
-  private static final int MOST_FOLDERS = 1_000;
+  private static final int MAX_FOLDERS = 1_000;
 
   private record Watched(long changedMillis, long sinceNanos) {}
 
@@ -48,14 +48,14 @@ public final class FolderSweep {
   }
 
   /** When each folder has last changed, by name. Asks one at a time, so jobs do not wait. */
-  public CompletionStage<SortedMap<String, Long>> look() {
+  public CompletionStage<SortedMap<String, Long>> check() {
     return files.names(JobPaths.ROOT).thenCompose(this::lastChanges);
   }
 
   private CompletionStage<SortedMap<String, Long>> lastChanges(List<String> names) {
     SortedMap<String, Long> changes = new TreeMap<>();
     CompletionStage<Void> asked = completedFuture(null);
-    for (String name : names.subList(0, Math.min(MOST_FOLDERS, names.size()))) {
+    for (String name : names.subList(0, Math.min(MAX_FOLDERS, names.size()))) {
       asked =
           asked
               .thenCompose(before -> files.lastChange(JobPaths.folder(name)))
@@ -67,7 +67,7 @@ public final class FolderSweep {
   /**
    * The names of the folders to delete.
    *
-   * @param changes the result of {@link #look}
+   * @param changes the result of {@link #check}
    * @param inUse whether a job needs the folder of this name now
    */
   public List<String> abandoned(SortedMap<String, Long> changes, Predicate<String> inUse) {
@@ -90,7 +90,7 @@ public final class FolderSweep {
     return abandoned;
   }
 
-  /** After a look has failed: clients may not have reached the file system either. */
+  /** After a check has failed: clients may not have reached the file system either. */
   public void watchAnew() {
     watched = Map.of();
   }

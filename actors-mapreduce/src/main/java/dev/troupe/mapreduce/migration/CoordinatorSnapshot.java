@@ -8,7 +8,7 @@ import java.util.List;
 /** A coordinator's snapshot in format 2, which has its tasks' events whole. */
 public record CoordinatorSnapshot(
     String job,
-    int lives,
+    int incarnations,
     List<MapReduceEvent.MapFinished> maps,
     List<MapReduceEvent.MapFinished> lost,
     List<MapReduceEvent.ReduceFinished> reduces,

@@ -39,6 +39,6 @@ public final class RestartedJobs {
 
   /** The lowest number of the job's attempts. Those below it belong to its first run. */
   public static int firstAttempt(JobSpec job) {
-    return is(job) ? 1_000 * AttemptId.NUMBERS_OF_A_LIFE : 0;
+    return is(job) ? 1_000 * AttemptId.NUMBERS_OF_AN_INCARNATION : 0;
   }
 }

@@ -12,11 +12,11 @@ import java.util.Optional;
 /** Decides whether a user's job may run. Its description may come from any program. */
 public final class OwnedJobRules {
 
-  private static final int MOST_ATTEMPTS = 100;
+  private static final int MAX_ATTEMPTS = 100;
   private static final Duration LONGEST = Duration.ofDays(30);
 
   /** Each order to a worker has them all. */
-  private static final int MOST_PARAMETER_LETTERS = 4 << 20;
+  private static final int MAX_PARAMETER_LETTERS = 4 << 20;
 
   private OwnedJobRules() {}
 
@@ -52,11 +52,11 @@ public final class OwnedJobRules {
             .sum();
     boolean withinLimits =
         job.attempts() >= 1
-            && job.attempts() <= MOST_ATTEMPTS
+            && job.attempts() <= MAX_ATTEMPTS
             && isLimit(job.silence())
             && isLimit(job.limit())
             && job.splitBytes() >= 0
-            && letters + job.name().length() <= MOST_PARAMETER_LETTERS;
+            && letters + job.name().length() <= MAX_PARAMETER_LETTERS;
     return withinLimits
         ? Optional.empty()
         : Optional.of("the job's attempts, time limits or parameters are out of bounds");

@@ -24,10 +24,10 @@ import java.util.zip.InflaterInputStream;
 public final class AcceptedJobs {
 
   /** Of one job: less than the replicated journal takes in one write. */
-  static final long MOST_BYTES = 12 << 20;
+  static final long MAX_BYTES = 12 << 20;
 
   /** Of all that run or wait: less than the serializer takes as one snapshot. */
-  static final long MOST_BYTES_OF_ALL = 32 << 20;
+  static final long MAX_BYTES_OF_ALL = 32 << 20;
 
   private AcceptedJobs() {}
 
@@ -44,7 +44,7 @@ public final class AcceptedJobs {
     return unpack(job.packed());
   }
 
-  /** About how much room it takes in the journal. */
+  /** About how much space it takes in the journal. */
   static long bytes(JobAccepted job) {
     JobSpec spec = job.spec();
     return job.packed().length

@@ -156,7 +156,7 @@ public final class Admission {
       return new Refuse(false, "a chain cannot have the id " + job);
     }
     JobAccepted chain = AcceptedJobs.of(job, spec, List.of(), clock.wallMillis());
-    return ifRoom(state, submit, chain);
+    return ifSpace(state, submit, chain);
   }
 
   public CompletionStage<JobPlan> plan(Submit submit, Optional<DoneJob> done) {
@@ -253,7 +253,7 @@ public final class Admission {
     }
     JobAccepted accepted =
         AcceptedJobs.of(submit.job(), plan.spec(), plan.splits(), clock.wallMillis());
-    return ifRoom(state, submit, accepted);
+    return ifSpace(state, submit, accepted);
   }
 
   /** Deletes the jars and side files of a job that will not run. */
@@ -300,8 +300,8 @@ public final class Admission {
     for (String id : state.started()) {
       running.put(id, (long) AcceptedJobs.mapTasks(state.jobs().get(id).accepted()));
     }
-    long most = RegistryState.MOST_MAP_TASKS_AT_ONCE;
-    return overShare(job.job(), AcceptedJobs.mapTasks(job), running, most, "map tasks").isEmpty();
+    long max = RegistryState.MAX_MAP_TASKS_AT_ONCE;
+    return overShare(job.job(), AcceptedJobs.mapTasks(job), running, max, "map tasks").isEmpty();
   }
 
   private Optional<JobStarted> start(RegistryState state, JobAccepted job) {
@@ -317,21 +317,21 @@ public final class Admission {
             || WriteMode.of(job.parameters()) == WriteMode.FAIL);
   }
 
-  private Decision ifRoom(RegistryState state, Submit submit, JobAccepted job) {
+  private Decision ifSpace(RegistryState state, Submit submit, JobAccepted job) {
     JobAccepted accepted = job.withFingerprint(JobFingerprint.of(submit.spec()));
     long bytes = AcceptedJobs.bytes(accepted);
-    if (bytes > AcceptedJobs.MOST_BYTES) {
+    if (bytes > AcceptedJobs.MAX_BYTES) {
       return new Refuse(
           false,
           "the list of the job's splits is too long to store: take fewer files, or shorter paths");
     }
     Map<String, Long> held =
         state.underWay().collect(Collectors.toMap(JobAccepted::job, AcceptedJobs::bytes));
-    long most = AcceptedJobs.MOST_BYTES_OF_ALL;
-    if (held.values().stream().mapToLong(Long::longValue).sum() + bytes > most) {
+    long max = AcceptedJobs.MAX_BYTES_OF_ALL;
+    if (held.values().stream().mapToLong(Long::longValue).sum() + bytes > max) {
       return new Refuse(true, "too many large jobs wait already");
     }
-    return overShare(job.job(), bytes, held, most, "bytes for jobs' splits and parameters")
+    return overShare(job.job(), bytes, held, max, "bytes for jobs' splits and parameters")
         .<Decision>map(why -> new Refuse(true, "too many large jobs wait already: " + why))
         .orElse(new Accept(accepted));
   }

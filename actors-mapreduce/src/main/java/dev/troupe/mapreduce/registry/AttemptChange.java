@@ -22,11 +22,11 @@ public record AttemptChange(
     implements KryoMessage, AttemptHistory.Command {
 
   /** The whole text and the trace are in the job's error. */
-  static final int MOST_WHY = 200;
+  static final int MAX_WHY = 200;
 
   static AttemptChange of(
       AttemptId id, String node, AttemptOutcome outcome, String why, long millis) {
-    String brief = why.length() <= MOST_WHY ? why : why.substring(0, MOST_WHY - 3) + "...";
+    String brief = why.length() <= MAX_WHY ? why : why.substring(0, MAX_WHY - 3) + "...";
     return new AttemptChange(id.job(), id.task(), id.attempt(), node, outcome, brief, millis);
   }
 

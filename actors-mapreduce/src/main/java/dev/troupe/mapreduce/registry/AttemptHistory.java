@@ -47,25 +47,25 @@ final class AttemptHistory
   }
 
   private static final int SNAPSHOT_EVERY = 5_000;
-  private static final int MOST_IN_A_WRITE = 1_000;
+  private static final int MAX_IN_A_WRITE = 1_000;
 
-  private final int mostJobs;
+  private final int maxJobs;
   private final NodeClock clock;
   private final Network network;
   private final List<AttemptChange> unwritten = new ArrayList<>();
 
   private AttemptHistory(
-      ActorContext<Command> context, int mostJobs, NodeClock clock, Network network) {
+      ActorContext<Command> context, int maxJobs, NodeClock clock, Network network) {
     super(context, Command.class, "mapreduce-history");
-    this.mostJobs = mostJobs;
+    this.maxJobs = maxJobs;
     this.clock = clock;
     this.network = network;
   }
 
   static Behavior<Command> create(MapReduceSettings settings, NodeClock clock, Network network) {
-    int mostJobs = settings.limits().history() + settings.limits().jobsAtOnce();
+    int maxJobs = settings.limits().history() + settings.limits().jobsAtOnce();
     return Behaviors.setup(
-        context -> new AttemptHistory(context, mostJobs, clock, network).guarded());
+        context -> new AttemptHistory(context, maxJobs, clock, network).guarded());
   }
 
   /** The coordinator's end of it. It reads the clock at once, as the history may be behind. */
@@ -76,7 +76,7 @@ final class AttemptHistory
 
   @Override
   public HistoryState emptyState() {
-    return new HistoryState(mostJobs);
+    return new HistoryState(maxJobs);
   }
 
   @Override
@@ -92,8 +92,7 @@ final class AttemptHistory
   @Override
   public SnapshotAdapter<HistoryState> snapshotAdapter() {
     return snapshots(
-        HistoryState::toSnapshot,
-        saved -> HistoryState.of((HistoryState.Snapshot) saved, mostJobs));
+        HistoryState::toSnapshot, saved -> HistoryState.of((HistoryState.Snapshot) saved, maxJobs));
   }
 
   @Override
@@ -124,7 +123,7 @@ final class AttemptHistory
     if (unwritten.size() == 1) {
       context.getSelf().tell(Write.INSTANCE);
     }
-    return unwritten.size() < MOST_IN_A_WRITE ? Effect().none() : write();
+    return unwritten.size() < MAX_IN_A_WRITE ? Effect().none() : write();
   }
 
   private EffectBuilder<AttemptChange, HistoryState> write() {

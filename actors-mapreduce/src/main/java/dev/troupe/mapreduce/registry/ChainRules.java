@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class ChainRules {
 
   /** Of the results that all chains keep: with the jobs, less than a snapshot may have. */
-  private static final long MOST_BYTES = 16 << 20;
+  private static final long MAX_BYTES = 16 << 20;
 
   private static final int BYTES_OF_A_STATUS = 300;
   private static final int BYTES_OF_A_COUNTER = 10;
@@ -71,7 +71,7 @@ final class ChainRules {
       return differs("has another step " + call.step());
     } else if (call.spec().isEmpty()) {
       return new Answer(chain.id());
-    } else if (bytes(state) > MOST_BYTES) {
+    } else if (bytes(state) > MAX_BYTES) {
       return new Fail(
           "the running chains have more steps and counters than the cluster can record; run this"
               + " one without --background and --key");
@@ -104,7 +104,7 @@ final class ChainRules {
     Map<String, Long> held = new TreeMap<>();
     state.chains().forEach((id, one) -> held.put(id, bytes(one)));
     return OwnedJobRules.overShare(
-            owner, chain, 0, held, MOST_BYTES, "bytes for the steps of running chains")
+            owner, chain, 0, held, MAX_BYTES, "bytes for the steps of running chains")
         .map(why -> why + "; run this chain without --background and --key");
   }
 

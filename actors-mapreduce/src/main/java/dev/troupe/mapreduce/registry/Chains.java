@@ -153,7 +153,7 @@ public final class Chains {
     return events;
   }
 
-  /** Gives a driver to each chain that has none or has lost its own, as far as there is room. */
+  /** Gives a driver to each chain that has none or has lost its own, as far as there is space. */
   public List<OfRegistry> check(RegistryState state) {
     drivers.keepOnly(state.chains().keySet());
     Map<String, String> nodes = new TreeMap<>();

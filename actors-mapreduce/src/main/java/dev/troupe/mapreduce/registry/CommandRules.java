@@ -70,7 +70,7 @@ public final class CommandRules {
         false);
   }
 
-  /** The events that list a new or a lost chain; none if it has ended for good, or has no room. */
+  /** The events that list a new or a lost chain; none if it has ended for good, or has no space. */
   static List<OfRegistry> open(
       RegistryState state, FromDriver from, Optional<Login> owner, long now) {
     String id = from.job();

@@ -130,7 +130,11 @@ public final class Coordinators<C> {
         claims(report).filter(Claim::holds).map(it -> it.attempt().job()).toList();
     SlotAllocator.Slots slots =
         new SlotAllocator.Slots(
-            report.worker().node(), report.life(), report.number(), report.freeSlots(), holders);
+            report.worker().node(),
+            report.incarnation(),
+            report.number(),
+            report.freeSlots(),
+            holders);
     List<Offer> offers = allocator.take(slots, clock.monotonicNanos());
     if (byJob.size() > 1) {
       send(offers);
@@ -161,7 +165,7 @@ public final class Coordinators<C> {
                 .filter(claim -> byJob.containsKey(claim.attempt().job()))
                 .toList(),
             byJob.keySet().stream().filter(standing::hasTasksLeft).toList(),
-            job -> all.isEmpty() || free.stream().anyMatch(it -> it.noRoomFor(job).isEmpty()),
+            job -> all.isEmpty() || free.stream().anyMatch(it -> it.noSpaceFor(job).isEmpty()),
             now);
     if (!losers.isEmpty()) {
       byJob.get(losers.get(0).job()).tell(new Coordinator.GiveWay(losers));

@@ -32,7 +32,7 @@ final class Drivers {
   private static final int FOR_FIRST_CHAINS = 2;
 
   /** In a row, each within {@link #SHORT_LIFE} and without a new step. */
-  static final int MOST_LOSSES = 20;
+  static final int MAX_LOSSES = 20;
 
   private static final Duration SHORT_LIFE = Duration.ofMinutes(2);
 
@@ -45,7 +45,7 @@ final class Drivers {
     int steps;
     int crashes;
     int losses;
-    OptionalLong withoutRoomSince = OptionalLong.empty();
+    OptionalLong withoutSpaceSince = OptionalLong.empty();
     final Set<String> withOtherCode = new HashSet<>();
   }
 
@@ -75,7 +75,7 @@ final class Drivers {
     watch.heardNanos = watch.begunNanos;
     watch.heard = false;
     watch.gone = false;
-    watch.withoutRoomSince = OptionalLong.empty();
+    watch.withoutSpaceSince = OptionalLong.empty();
     return watch;
   }
 
@@ -115,22 +115,22 @@ final class Drivers {
           "the chain's own code has failed %s times: %s".formatted(watch.crashes, watch.why));
     }
     String why = watch.gone ? watch.why : "no answer from " + chain.driver().node();
-    return watch.losses >= MOST_LOSSES
+    return watch.losses >= MAX_LOSSES
         ? Optional.of("the chain has lost its driver %s times: %s".formatted(watch.losses, why))
-        : checkRoom(chain, watch);
+        : checkSpace(chain, watch);
   }
 
   /** A chain fails as a job does once all disks have been full for long, unless it commits. */
-  private Optional<String> checkRoom(RegisteredChain chain, Watch watch) {
+  private Optional<String> checkSpace(RegisteredChain chain, Watch watch) {
     List<WorkerReport> able =
         present().stream().filter(worker -> worker.takesOwnerOf(chain.id())).toList();
     if (chain.commits() || able.isEmpty() || able.stream().anyMatch(one -> one.full().isEmpty())) {
-      watch.withoutRoomSince = OptionalLong.empty();
+      watch.withoutSpaceSince = OptionalLong.empty();
       return Optional.empty();
     }
     long now = clock.monotonicNanos();
-    watch.withoutRoomSince = OptionalLong.of(watch.withoutRoomSince.orElse(now));
-    return now - watch.withoutRoomSince.getAsLong() < settings.workerTimeout().toNanos()
+    watch.withoutSpaceSince = OptionalLong.of(watch.withoutSpaceSince.orElse(now));
+    return now - watch.withoutSpaceSince.getAsLong() < settings.workerTimeout().toNanos()
         ? Optional.empty()
         : Optional.of(
             "no room on any worker, such as %s: %s"

@@ -11,20 +11,20 @@ import java.util.Map;
 public final class HistoryState {
 
   /** Older jobs are forgotten beyond so many attempts. It keeps a snapshot at about 1 MB. */
-  static final int MOST_ATTEMPTS = 20_000;
+  static final int MAX_ATTEMPTS = 20_000;
 
   /** What is stored of it. */
   public record Snapshot(List<Timeline> jobs) implements KryoMessage {}
 
-  private final int mostJobs;
+  private final int maxJobs;
   private final Map<String, JobAttempts> jobs = new LinkedHashMap<>();
 
-  HistoryState(int mostJobs) {
-    this.mostJobs = mostJobs;
+  HistoryState(int maxJobs) {
+    this.maxJobs = maxJobs;
   }
 
-  static HistoryState of(Snapshot snapshot, int mostJobs) {
-    HistoryState state = new HistoryState(mostJobs);
+  static HistoryState of(Snapshot snapshot, int maxJobs) {
+    HistoryState state = new HistoryState(maxJobs);
     snapshot.jobs().forEach(job -> state.jobs.put(job.job(), JobAttempts.of(job)));
     return state;
   }
@@ -35,13 +35,13 @@ public final class HistoryState {
 
   /** The empty state stays empty: a restart after a failed write begins with it again. */
   HistoryState apply(AttemptChange change) {
-    return (jobs.isEmpty() ? new HistoryState(mostJobs) : this).change(change);
+    return (jobs.isEmpty() ? new HistoryState(maxJobs) : this).change(change);
   }
 
   private HistoryState change(AttemptChange change) {
     JobAttempts attempts = jobs.remove(change.job());
     if (attempts == null) {
-      makeRoom();
+      makeSpace();
       attempts = new JobAttempts(change.job());
     }
     attempts.apply(change);
@@ -49,10 +49,9 @@ public final class HistoryState {
     return this;
   }
 
-  private void makeRoom() {
-    RetentionRules.surplus(jobs.keySet(), job -> job, job -> 1, mostJobs - 1L)
-        .forEach(jobs::remove);
-    RetentionRules.surplus(jobs.keySet(), job -> job, job -> jobs.get(job).size(), MOST_ATTEMPTS)
+  private void makeSpace() {
+    RetentionRules.surplus(jobs.keySet(), job -> job, job -> 1, maxJobs - 1L).forEach(jobs::remove);
+    RetentionRules.surplus(jobs.keySet(), job -> job, job -> jobs.get(job).size(), MAX_ATTEMPTS)
         .forEach(jobs::remove);
   }
 

@@ -37,12 +37,12 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks, List<CsvCuts> cuts)
   }
 
   /**
-   * Lists the input, and divides it into at most a few more tasks than {@code most}.
+   * Lists the input, and divides it into at most a few more tasks than {@code max}.
    *
    * @param mayCut whether all workers know {@link CsvCuts}
    */
   static CompletionStage<InputPlan> of(
-      JobSpec spec, JobFiles files, int slots, int most, boolean mayCut) {
+      JobSpec spec, JobFiles files, int slots, int max, boolean mayCut) {
     return LoggedInput.of(LogSource.of(files), spec)
         .thenCompose(input -> FolderSkipping.apply(spec, input, bytes -> orNone(files.read(bytes))))
         .thenCompose(
@@ -58,7 +58,7 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks, List<CsvCuts> cuts)
                                   : completedFuture(List.<CsvCuts>of()))
                               .thenApply(
                                   cuts ->
-                                      new InputPlan(input, plan.tasks(packed, cuts, most), cuts)));
+                                      new InputPlan(input, plan.tasks(packed, cuts, max), cuts)));
             });
   }
 

@@ -14,18 +14,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The attempts of one job: all that run, and the latest that have ended. Unusual ones have room of
+ * The attempts of one job: all that run, and the latest that have ended. Unusual ones have space of
  * their own, so that the many that go well do not push them out.
  */
 final class JobAttempts {
 
-  static final int MOST_USUAL = 1_000;
-  static final int MOST_UNUSUAL = 500;
+  static final int MAX_USUAL = 1_000;
+  static final int MAX_UNUSUAL = 500;
 
   /** So that a time line fits into one message, however many attempts run. */
-  static final int MOST_SHOWN = 2_000;
+  static final int MAX_SHOWN = 2_000;
 
-  private static final int MOST_TAKEOVERS = 50;
+  private static final int MAX_TAKEOVERS = 50;
 
   private record Key(TaskId task, int attempt) {}
 
@@ -85,7 +85,7 @@ final class JobAttempts {
       put(open.with(AttemptOutcome.LOST, "", millis));
     }
     takeovers.add(millis);
-    if (takeovers.size() > MOST_TAKEOVERS) {
+    if (takeovers.size() > MAX_TAKEOVERS) {
       takeovers.remove(0);
     }
   }
@@ -119,7 +119,7 @@ final class JobAttempts {
     }
     Set<Key> ended = attempt.isUnusual() ? unusual : usual;
     ended.add(key);
-    if (ended.size() > (attempt.isUnusual() ? MOST_UNUSUAL : MOST_USUAL)) {
+    if (ended.size() > (attempt.isUnusual() ? MAX_UNUSUAL : MAX_USUAL)) {
       Key oldest = ended.iterator().next();
       ended.remove(oldest);
       attempts.remove(oldest);
@@ -140,7 +140,7 @@ final class JobAttempts {
     List<TimedAttempt> shown =
         attempts.values().stream()
             .sorted(Comparator.comparing(attempt -> !attempt.isUnusual()))
-            .limit(MOST_SHOWN)
+            .limit(MAX_SHOWN)
             .map(
                 attempt ->
                     attempt.runs() && endedMillis > 0

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   /** Letters of all paths: each task is told the whole job, in one message. */
-  private static final int MOST_INPUT_NAMES = 500_000;
+  private static final int MAX_INPUT_NAMES = 500_000;
 
   /** Fails only if the file system does not answer. */
   static CompletionStage<JobPlan> of(
@@ -56,7 +56,7 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
     if (spec.inputs().isEmpty()) {
       return Optional.of("the job has no input");
     }
-    if (spec.inputs().stream().mapToInt(String::length).sum() > MOST_INPUT_NAMES) {
+    if (spec.inputs().stream().mapToInt(String::length).sum() > MAX_INPUT_NAMES) {
       return Optional.of(
           String.format(
               Locale.ROOT,
@@ -84,12 +84,12 @@ public record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   private static CompletionStage<JobPlan> splits(
       String job, JobSpec spec, JobFiles files, Limits limits, int slots, boolean mayCut) {
-    Supplier<CompletionStage<List<InputPlan>>> look =
+    Supplier<CompletionStage<List<InputPlan>>> check =
         () -> inputs(spec, files, limits, slots, mayCut);
     // Each listing shows one moment, but those of several mappers have to show the same.
     return (spec.mapper().equals(MapperInputs.SEVERAL)
-            ? CommitWatch.of(files, spec.inputs()).atOneMoment(look)
-            : look.get())
+            ? CommitWatch.of(files, spec.inputs()).atOneMoment(check)
+            : check.get())
         .thenCompose(
             all ->
                 InputPlan.withFindings(spec, all, files, JobPaths.folder(job))

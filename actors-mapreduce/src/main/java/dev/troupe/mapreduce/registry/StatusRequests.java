@@ -14,7 +14,7 @@ import java.util.Set;
 final class StatusRequests {
 
   /** For each job. One that is pushed out learns of the end when it asks again. */
-  static final int MOST = 16;
+  static final int MAX = 16;
 
   private final Map<String, Set<AskJob>> byJob = new HashMap<>();
 
@@ -22,7 +22,7 @@ final class StatusRequests {
     Set<AskJob> latest = byJob.computeIfAbsent(ask.job(), job -> new LinkedHashSet<>());
     latest.remove(ask);
     latest.add(ask);
-    if (latest.size() > MOST) {
+    if (latest.size() > MAX) {
       latest.remove(latest.iterator().next());
     }
   }

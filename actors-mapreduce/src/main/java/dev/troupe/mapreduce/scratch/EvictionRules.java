@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides which job gives way when a worker's room is used up, and when. */
+/** Decides which job gives way when a worker's space is used up, and when. */
 final class EvictionRules {
   /** More than the writes that are under way when tasks are suspended. */
   private static final long GROWTH = 8 << 20;
@@ -18,7 +18,7 @@ final class EvictionRules {
   private static final Duration TO_DELETE = Duration.ofSeconds(10);
 
   /**
-   * A lack of room, since its start or the last eviction.
+   * A lack of space, since its start or the last eviction.
    *
    * @param missing bytes
    * @param before each job's bytes at that time
@@ -69,8 +69,8 @@ final class EvictionRules {
     return Duration.ofMillis(150L * Math.min(halvings, 20));
   }
 
-  /** The pause after which a writer of 4 GiB a second has not gone far beyond this room. */
-  static Duration nextCheck(long room) {
-    return Duration.ofMillis(Math.max(5, Math.min(room >> 22, 500)));
+  /** The pause after which a writer of 4 GiB a second has not gone far beyond this space. */
+  static Duration nextCheck(long space) {
+    return Duration.ofMillis(Math.max(5, Math.min(space >> 22, 500)));
   }
 }

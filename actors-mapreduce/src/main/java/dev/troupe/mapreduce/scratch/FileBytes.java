@@ -75,7 +75,7 @@ public final class FileBytes {
         try {
           visit.accept(file);
         } catch (IOException deleted) {
-          // It takes no room any more.
+          // It takes no space any more.
         }
       }
     } catch (IOException | DirectoryIteratorException deleted) {

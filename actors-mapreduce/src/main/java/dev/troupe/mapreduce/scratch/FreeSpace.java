@@ -2,8 +2,8 @@ package dev.troupe.mapreduce.scratch;
 
 import java.nio.file.Path;
 
-/** The room of jobs on a disk that no node keeps accounts of. */
-record FreeSpace(Path folder, long floor) implements ScratchRoom {
+/** The space of jobs on a disk that no node keeps accounts of. */
+record FreeSpace(Path folder, long floor) implements ScratchSpace {
   /** As much as a node's jobs leave by default. */
   private static final long FLOOR = 640L << 20;
 

@@ -37,7 +37,7 @@ public final class LocalGuard {
     within(List.of(FreeSpace.of(folder), FreeSpace.of(output)), folder, tasks);
   }
 
-  static void within(List<ScratchRoom> rooms, Path folder, Tasks tasks)
+  static void within(List<ScratchSpace> rooms, Path folder, Tasks tasks)
       throws IOException, TaskFailure {
     LocalGuard guard = new LocalGuard(folder);
     Thread thread = new Thread(() -> guard.watch(rooms), "troupe-scratch");
@@ -50,13 +50,13 @@ public final class LocalGuard {
     }
   }
 
-  private synchronized void watch(List<ScratchRoom> rooms) {
+  private synchronized void watch(List<ScratchSpace> rooms) {
     try {
       while (!ended) {
-        ScratchRoom least = Collections.min(rooms, Comparator.comparingLong(ScratchRoom::measure));
-        long left = least.measure();
+        ScratchSpace min = Collections.min(rooms, Comparator.comparingLong(ScratchSpace::measure));
+        long left = min.measure();
         if (left < 0 && cause == null) {
-          cause = least.limit();
+          cause = min.limit();
         }
         if (cause != null) {
           job.interrupt(); // each time, as user code may swallow it

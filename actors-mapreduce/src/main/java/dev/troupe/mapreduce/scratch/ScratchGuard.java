@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a worker's disk. When the room is used up, it suspends all tasks, counts each job's
+ * Watches a worker's disk. When the space is used up, it suspends all tasks, counts each job's
  * files, and evicts the largest job of the user with the most. It has its own thread, since a busy
  * dispatcher would come too late.
  */
-public final class ScratchGuard implements RoomWatch {
+public final class ScratchGuard implements SpaceWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ScratchGuard.class);
   private static final Duration WHILE_IDLE = Duration.ofMillis(500);
   private static final Duration WHILE_FREEING = Duration.ofMillis(10);
@@ -40,17 +40,17 @@ public final class ScratchGuard implements RoomWatch {
   private News told = new Enough();
   private long sinceNanos;
 
-  /** As {@link Shortage#before}; null while there is room. */
+  /** As {@link Shortage#before}; null while there is space. */
   private Map<String, Long> before;
 
-  private ScratchGuard(ScratchRoom room, ScratchFiles files, Consumer<News> listener) {
+  private ScratchGuard(ScratchSpace space, ScratchFiles files, Consumer<News> listener) {
     this.files = files;
     this.listener = listener;
-    this.thread = new Thread(() -> run(room), "troupe-scratch");
+    this.thread = new Thread(() -> run(space), "troupe-scratch");
   }
 
-  public static Starter within(ScratchRoom room, ScratchFiles files) {
-    return listener -> new ScratchGuard(room, files, listener).start();
+  public static Starter within(ScratchSpace space, ScratchFiles files) {
+    return listener -> new ScratchGuard(space, files, listener).start();
   }
 
   private ScratchGuard start() {
@@ -71,11 +71,11 @@ public final class ScratchGuard implements RoomWatch {
     LockSupport.unpark(thread);
   }
 
-  private void run(ScratchRoom room) {
+  private void run(ScratchSpace space) {
     while (!closed) {
       Duration pause = WHILE_IDLE;
       try {
-        pause = check(room, jobs);
+        pause = check(space, jobs);
       } catch (RuntimeException e) {
         LOG.warn("The room of jobs could not be checked", e);
       }
@@ -84,12 +84,12 @@ public final class ScratchGuard implements RoomWatch {
     files.processes().get().suspend(false);
   }
 
-  private Duration check(ScratchRoom room, Set<String> present) {
+  private Duration check(ScratchSpace space, Set<String> present) {
     evicted.removeIf(job -> !present.contains(job) && !files.bytesOf(Set.of()).containsKey(job));
-    long left = room.measure();
+    long left = space.measure();
     files.processes().get().suspend(left < 0);
     if (left < 0) {
-      return free(room, present);
+      return free(space, present);
     }
     before = null;
     tell(new Enough());
@@ -97,28 +97,29 @@ public final class ScratchGuard implements RoomWatch {
     return idle ? WHILE_IDLE : EvictionRules.nextCheck(left);
   }
 
-  private Duration free(ScratchRoom room, Set<String> present) {
-    Shortage shortage = shortage(room, present);
+  private Duration free(ScratchSpace space, Set<String> present) {
+    Shortage shortage = shortage(space, present);
     if (shortage.missing() <= 0) {
       return Duration.ZERO;
     }
     long largest = shortage.now().values().stream().reduce(shortage.deleting(), Math::max);
-    if (files.logBytes() > Math.max(largest, room.lacksInodes() ? FEW_LOGS_KEPT : LOGS_KEPT)) {
+    if (files.logBytes() > Math.max(largest, space.lacksInodes() ? FEW_LOGS_KEPT : LOGS_KEPT)) {
       files.logs().ifPresent(TaskLogFolder::deleteOlderHalf);
     }
     if (shortage.now().isEmpty()) {
       before = null;
-      tell(new Full(room.limit()));
+      tell(new Full(space.limit()));
       return WHILE_IDLE;
     }
     tell(new Freeing());
     EvictionRules.victim(shortage)
-        .ifPresent(job -> evict(job, present.contains(job), shortage.now().get(job), room.limit()));
+        .ifPresent(
+            job -> evict(job, present.contains(job), shortage.now().get(job), space.limit()));
     return WHILE_FREEING;
   }
 
   /** Measures last, or bytes that are freed meanwhile would be missing and belong to nobody. */
-  private Shortage shortage(ScratchRoom room, Set<String> present) {
+  private Shortage shortage(ScratchSpace space, Set<String> present) {
     Map<String, Long> now = files.bytesOf(present);
     long deleting = evicted.stream().mapToLong(job -> now.getOrDefault(job, 0L)).sum();
     now.keySet().removeAll(evicted);
@@ -127,7 +128,7 @@ public final class ScratchGuard implements RoomWatch {
       sinceNanos = System.nanoTime();
     }
     Duration age = Duration.ofNanos(System.nanoTime() - sinceNanos);
-    return new Shortage(-room.recount(), age, before, now, deleting);
+    return new Shortage(-space.recount(), age, before, now, deleting);
   }
 
   private void evict(String job, boolean hasTasks, long bytes, String limit) {

@@ -57,7 +57,7 @@ public final class ShortPath {
         }
       }
     } catch (IOException e) {
-      // At worst a link stays, which takes no room.
+      // At worst a link stays, which takes no space.
     }
   }
 }

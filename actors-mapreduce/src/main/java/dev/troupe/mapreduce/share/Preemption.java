@@ -32,19 +32,19 @@ public final class Preemption {
     }
   }
 
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final Map<Optional<String>, Long> waitingSince = new LinkedHashMap<>();
 
-  /** With a patience of zero no slot is ever taken. */
-  public Preemption(Duration patience) {
-    this.patienceNanos = patience.toNanos();
+  /** With a timeout of zero no slot is ever taken. */
+  public Preemption(Duration timeout) {
+    this.timeoutNanos = timeout.toNanos();
   }
 
   /**
    * Attempts of one job, of which the youngest is to stop now; mostly none.
    *
    * @param unfinished the jobs that have tasks left
-   * @param findsFreeSlot whether some worker has a free slot and room for a job
+   * @param findsFreeSlot whether some worker has a free slot and space for a job
    */
   public List<AttemptId> check(
       List<Claim> claims,
@@ -66,11 +66,11 @@ public final class Preemption {
     waiting.forEach(owner -> waitingSince.putIfAbsent(owner, now));
     List<Optional<String>> overdue =
         waiting.stream()
-            .filter(owner -> patienceNanos > 0 && now - waitingSince.get(owner) >= patienceNanos)
+            .filter(owner -> timeoutNanos > 0 && now - waitingSince.get(owner) >= timeoutNanos)
             .toList();
     for (Optional<String> owner : overdue) {
       List<Claim> hers = queued.stream().filter(claim -> claim.owner().equals(owner)).toList();
-      List<AttemptId> losers = makeRoom(holders, hers, findsFreeSlot);
+      List<AttemptId> losers = makeSpace(holders, hers, findsFreeSlot);
       if (!losers.isEmpty()) {
         waitingSince.replaceAll((all, since) -> now);
         return losers;
@@ -83,7 +83,7 @@ public final class Preemption {
    * A reduce task can use a slot only where its input is. If none can be taken there, but one is to
    * be had elsewhere, the task itself gives way and starts again.
    */
-  private static List<AttemptId> makeRoom(
+  private static List<AttemptId> makeSpace(
       List<Claim> holders, List<Claim> queued, Predicate<String> findsFreeSlot) {
     List<AttemptId> anywhere = losers(holders, node -> true);
     if (queued.isEmpty()) {

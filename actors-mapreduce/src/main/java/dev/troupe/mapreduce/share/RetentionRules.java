@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Decides what is forgotten when the records of ended jobs have outgrown their room. */
+/** Decides what is forgotten when the records of ended jobs have outgrown their space. */
 public final class RetentionRules {
 
   private static final class Owned<T> {
@@ -31,9 +31,9 @@ public final class RetentionRules {
    * @param job gives the id of a record's job
    */
   public static <T> List<T> surplus(
-      Collection<T> oldestFirst, Function<T, String> job, ToLongFunction<T> size, long room) {
+      Collection<T> oldestFirst, Function<T, String> job, ToLongFunction<T> size, long space) {
     long total = oldestFirst.stream().mapToLong(size).sum();
-    if (total <= room) {
+    if (total <= space) {
       return List.of();
     }
     Map<Optional<String>, Owned<T>> byOwner = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ public final class RetentionRules {
       owned.size += size.applyAsLong(one);
     }
     List<T> surplus = new ArrayList<>();
-    while (total > Math.max(0, room)) {
+    while (total > Math.max(0, space)) {
       Owned<T> largest = Collections.max(byOwner.values(), Comparator.comparingLong(it -> it.size));
       T oldest = largest.records.remove();
       largest.size -= size.applyAsLong(oldest);

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public final class SlotAllocator {
 
   /** A worker's slots in one of its reports: how many are free, and the job in each of the rest. */
-  public record Slots(String node, long life, long report, int free, List<String> holders) {}
+  public record Slots(String node, long incarnation, long report, int free, List<String> holders) {}
 
   private record Worker(Slots slots, long heard, long unchangedSince, Set<String> declined) {}
 
@@ -61,7 +61,7 @@ public final class SlotAllocator {
   public List<Offer> take(Slots slots, long now) {
     Worker before = workers.get(slots.node());
     long unchangedSince = now;
-    if (before != null && before.slots().life() == slots.life()) {
+    if (before != null && before.slots().incarnation() == slots.incarnation()) {
       if (before.slots().report() >= slots.report()) {
         return List.of();
       } else if (before.slots().free() == slots.free()) {

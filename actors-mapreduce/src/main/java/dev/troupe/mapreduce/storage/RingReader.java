@@ -64,15 +64,15 @@ final class RingReader {
   /** The next pieces; none only behind the last one. */
   private CompletionStage<List<byte[]>> from(long number) {
     CompletableFuture<List<byte[]>> found = new CompletableFuture<>();
-    look(number, found, FIRST_PAUSE);
+    check(number, found, FIRST_PAUSE);
     return found;
   }
 
   /** Completes a future, as a chain of stages would grow while the task writes nothing. */
-  private void look(long number, CompletableFuture<List<byte[]>> found, Duration pause) {
+  private void check(long number, CompletableFuture<List<byte[]>> found, Duration pause) {
     CompletableFuture<Void> paused = new CompletableFuture<>();
     pausing = paused;
-    // Asked before the look: the task may write its last piece and end just after that.
+    // Asked before the check: the task may write its last piece and end just after that.
     boolean ended = task.isDone();
     if (task.isCompletedExceptionally()) {
       found.completeExceptionally(new IOException("the task has failed"));
@@ -89,7 +89,7 @@ final class RingReader {
               system
                   .scheduler()
                   .scheduleOnce(pause, () -> paused.complete(null), system.executionContext());
-              return paused.thenRun(() -> look(number, found, next));
+              return paused.thenRun(() -> check(number, found, next));
             })
         .whenComplete(
             (done, failure) ->

@@ -77,11 +77,10 @@ public final class HadoopProperties {
       ours.put("job.silence-seconds", String.valueOf(silenceSeconds(settings)));
     }
     compression(settings).ifPresent(name -> ours.put("output.compression", name));
-    long least = settings.number(StreamSettings.MIN_SPLIT, 1);
-    if (least > 1 || settings.find(StreamSettings.MAX_SPLIT).isPresent()) {
-      long most = settings.number(StreamSettings.MAX_SPLIT, Long.MAX_VALUE);
-      ours.put(
-          "job.split-bytes", String.valueOf(Math.max(least, Math.min(most, HADOOP_BLOCK_BYTES))));
+    long min = settings.number(StreamSettings.MIN_SPLIT, 1);
+    if (min > 1 || settings.find(StreamSettings.MAX_SPLIT).isPresent()) {
+      long max = settings.number(StreamSettings.MAX_SPLIT, Long.MAX_VALUE);
+      ours.put("job.split-bytes", String.valueOf(Math.max(min, Math.min(max, HADOOP_BLOCK_BYTES))));
     }
     return ours;
   }

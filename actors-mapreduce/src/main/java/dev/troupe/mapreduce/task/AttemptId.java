@@ -11,8 +11,10 @@ import org.apache.pekko.annotation.InternalApi;
  */
 public record AttemptId(String job, TaskId task, int attempt) implements KryoMessage {
 
-  /** Attempts of one life of the coordinator have numbers that those of another do not reach. */
-  @InternalApi public static final int NUMBERS_OF_A_LIFE = 10_000;
+  /**
+   * Attempts of one incarnation of the coordinator have numbers that those of another do not reach.
+   */
+  @InternalApi public static final int NUMBERS_OF_AN_INCARNATION = 10_000;
 
   /** Also the name of a folder. */
   @Override

@@ -42,13 +42,13 @@ public final class KeySample {
   private static final int PIECES = 32;
   private static final int PIECES_PER_RANGE = 3;
   private static final int PIECE_BYTES = 64 << 10;
-  private static final int MOST_KEYS = 200_000;
+  private static final int MAX_KEYS = 200_000;
 
   /** More than all pieces, so that the mapper stops before the record that is cut off. */
   private static final int BEGINNING_BYTES = 2 * PIECES * PIECE_BYTES;
 
   /** Of the files that are no longer than a piece. */
-  private static final int MOST_SMALL_FILES = 256;
+  private static final int MAX_SMALL_FILES = 256;
 
   /** Keys that begin with so many equal bytes may stay together. */
   private static final int BOUND_BYTES = 64;
@@ -137,7 +137,7 @@ public final class KeySample {
     // Small files are taken whole, and the same share of them.
     List<Split> small =
         splits.stream().filter(split -> isSmall(split) && split.length() > 0).toList();
-    long count = Math.min(MOST_SMALL_FILES, ((long) small.size() * PIECE_BYTES + step - 1) / step);
+    long count = Math.min(MAX_SMALL_FILES, ((long) small.size() * PIECE_BYTES + step - 1) / step);
     for (long i = 0; i < count; i++) {
       pieces.add(small.get((int) (i * small.size() / count)));
     }
@@ -180,7 +180,7 @@ public final class KeySample {
       if (pieces == null) {
         continue;
       }
-      int most = pieces * (MOST_KEYS / Math.max(PIECES, samples.size()));
+      int max = pieces * (MAX_KEYS / Math.max(PIECES, samples.size()));
       TaskStatus status = TaskStatus.local();
       status.begin(0);
       AtomicReference<String> record = new AtomicReference<>("");
@@ -189,8 +189,7 @@ public final class KeySample {
             job,
             "mapper " + job.mapper(),
             status,
-            () ->
-                keys.addAll(keys(sample, pieces, most, classes.of(sample.job()), status, record)));
+            () -> keys.addAll(keys(sample, pieces, max, classes.of(sample.job()), status, record)));
       } catch (TaskFailure e) {
         throw MapRun.at(MapRun.place(sample.split().path(), record.get()), e);
       }
@@ -204,7 +203,7 @@ public final class KeySample {
   private static List<byte[]> keys(
       MapTask task,
       int pieces,
-      int most,
+      int max,
       JobClasses classes,
       TaskStatus status,
       AtomicReference<String> failedOn)
@@ -219,7 +218,7 @@ public final class KeySample {
           void take(Object key, Object value) {
             bytes.clear();
             codec.write(key, bytes);
-            if (keys.size() < most) {
+            if (keys.size() < max) {
               keys.add(Arrays.copyOf(bytes.array(), Math.min(bytes.length(), BOUND_BYTES)));
             }
           }
@@ -231,8 +230,8 @@ public final class KeySample {
         try (RecordReader<?, ?> reader = classes.reader(task, input.piece(), bad)) {
           Mapper<Object, Object, Object, Object> mapper = classes.mapper();
           mapper.begin(context);
-          long mostBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
-          while (reader.bytesRead() <= mostBytes && goesOn(reader::next, cutOff)) {
+          long maxBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
+          while (reader.bytesRead() <= maxBytes && goesOn(reader::next, cutOff)) {
             try {
               mapper.map(reader.key(), reader.value(), context);
             } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {

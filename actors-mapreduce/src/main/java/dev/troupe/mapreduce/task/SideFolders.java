@@ -39,7 +39,7 @@ public final class SideFolders {
     List<Path> content = content(folder);
     try (ZipOutputStream out =
         new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(archive)))) {
-      out.setLevel(Deflater.NO_COMPRESSION); // so a worker needs no more room than it has fetched
+      out.setLevel(Deflater.NO_COMPRESSION); // so a worker needs no more space than it has fetched
       for (Path file : content) {
         String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
         if (Files.isDirectory(file)) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /** Counters of one attempt. */
 final class Tally {
 
-  private static final int MOST = 1_000;
+  private static final int MAX = 1_000;
   private static final int LONGEST_NAME = 200;
 
   private final SortedMap<String, Long> counters = new TreeMap<>();
@@ -18,14 +18,14 @@ final class Tally {
           String.format(
               Locale.ROOT,
               "a task has at most %,d counters with names of at most %d characters",
-              MOST,
+              MAX,
               LONGEST_NAME));
     }
   }
 
   private boolean isTooMuch(String counter) {
     return !Counters.isOfEngine(counter)
-        && (counters.size() > MOST || counter.length() > LONGEST_NAME);
+        && (counters.size() > MAX || counter.length() > LONGEST_NAME);
   }
 
   SortedMap<String, Long> counters() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class UserTrace {
 
   private static final int LONGEST = 32 << 10;
-  private static final int MOST_CAUSES = 20;
+  private static final int MAX_CAUSES = 20;
   private static final String OPERATORS = "dev.troupe.mapreduce.pipeline.";
   private static final String ENGINE = "dev\\.troupe\\.mapreduce\\.(api|task|formats)\\..*";
 
@@ -83,9 +83,7 @@ final class UserTrace {
   }
 
   private static List<Throwable> causes(Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MOST_CAUSES)
-        .toList();
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
   }
 
   private static Fault fault(Throwable thrown, String where, String source, long record) {
@@ -139,7 +137,7 @@ final class UserTrace {
     return CALLERS.contains(frame.getClassName());
   }
 
-  private static String shortened(String text, int most) {
-    return text.length() <= most ? text : text.substring(0, most) + " ...";
+  private static String shortened(String text, int max) {
+    return text.length() <= max ? text : text.substring(0, max) + " ...";
   }
 }

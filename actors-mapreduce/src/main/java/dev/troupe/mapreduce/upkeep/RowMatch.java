@@ -39,7 +39,7 @@ public final class RowMatch {
   static final String KEYS = "table-keys";
 
   /** So many lines fit into one mapped buffer. */
-  static final long MOST_KEYS = 60_000_000;
+  static final long MAX_KEYS = 60_000_000;
 
   private static final int LINE = RowKey.DIGITS + 1;
 

@@ -289,7 +289,7 @@ public abstract class TableChange implements Chain {
       Convert.Converted converted = convert(chain);
       String staged = converted.rows().folder();
       long added = converted.rows().counter(Counters.MAP_OUTPUT_RECORDS);
-      if (added > RowMatch.MOST_KEYS) {
+      if (added > RowMatch.MAX_KEYS) {
         throw new InvalidJobException(
             "an upsert takes at most 60,000,000 rows; divide the input, or replace whole folders with `mr convert`");
       }

@@ -77,7 +77,7 @@ public interface TableLog {
   TableState open(JobFiles files, String table, OptionalLong version);
 
   /** At most so many versions, the newest first. */
-  List<Version> history(LogSource source, String table, int most);
+  List<Version> history(LogSource source, String table, int max);
 
   /** The version that was the newest at this time. */
   long versionAt(JobFiles files, String table, Instant time);

@@ -26,9 +26,9 @@ final class UpkeepRules {
   static final long SMALL = 16 << 20;
 
   /** One step of GFS changes at most 20,000 names. A log takes files away without changing any. */
-  static final int MOST_NAMES = 4_000;
+  static final int MAX_NAMES = 4_000;
 
-  private static final int MOST_LOGGED_FILES = 100_000;
+  private static final int MAX_LOGGED_FILES = 100_000;
 
   private static final Set<Column.Kind> TIMES =
       Set.of(Column.Kind.TIME, Column.Kind.DATE_TIME, Column.Kind.INSTANT);
@@ -86,19 +86,19 @@ final class UpkeepRules {
   static List<File> compacted(TableState table) {
     List<List<File>> all = mergeable(table);
     List<File> fitting = new ArrayList<>();
-    long room = LoggedInput.MOST_BITMAP_BYTES;
+    long space = LoggedInput.MAX_BITMAP_BYTES;
     for (File file : all.stream().flatMap(List::stream).toList()) {
-      if (file.vectorBytes() <= room) {
-        room -= file.vectorBytes();
+      if (file.vectorBytes() <= space) {
+        space -= file.vectorBytes();
         fitting.add(file);
       }
     }
     List<List<File>> chosen = mergeable(table, fitting);
     return (chosen.isEmpty() ? all : chosen)
         .stream()
-            .limit(MOST_NAMES)
+            .limit(MAX_NAMES)
             .flatMap(List::stream)
-            .limit(table.hasLog() ? MOST_LOGGED_FILES : MOST_NAMES)
+            .limit(table.hasLog() ? MAX_LOGGED_FILES : MAX_NAMES)
             .toList();
   }
 

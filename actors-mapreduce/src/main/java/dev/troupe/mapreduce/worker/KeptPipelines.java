@@ -60,7 +60,7 @@ final class KeptPipelines {
     end(id -> byId.get(id).stages().isEmpty() && !seen.jobs().contains(id));
   }
 
-  /** The job has no room here, so its pipeline must take none either. */
+  /** The job has no space here, so its pipeline must take none either. */
   void evict(String job) {
     end(id -> byId.get(id).stages().contains(job));
   }

@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
 
   /** In one batch. */
-  private static final int MOST_PARTS = 1_024;
+  private static final int MAX_PARTS = 1_024;
 
   /** What it is told. */
   sealed interface Command {}
@@ -59,7 +59,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   private final Shuffle settings;
   private final Folder folder;
   private final LocalDisk disk;
-  private final long life;
+  private final long incarnation;
   private final String node;
 
   /** As {@link OutputBatch#folder}. */
@@ -71,13 +71,13 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   private int reading;
 
   private MapOutputs(
-      ActorContext<Command> context, WorkerSetup setup, long life, List<AttemptId> found) {
+      ActorContext<Command> context, WorkerSetup setup, long incarnation, List<AttemptId> found) {
     super(context);
     this.setup = setup;
     this.settings = setup.settings().shuffle();
     this.folder = new Folder(setup.folder());
     this.disk = new LocalDisk(setup.io());
-    this.life = life;
+    this.incarnation = incarnation;
     this.offered = settings.localReads() ? setup.folder().toAbsolutePath().toString() : "";
     found.forEach(this::list);
     this.node =
@@ -91,12 +91,12 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   }
 
   /**
-   * @param life of the worker; each has its own order of the list
-   * @param found what earlier lives have left. All of it is offered: which was committed is not
-   *     known, and any attempt's output is as good as another's (§3.3)
+   * @param incarnation of the worker; each has its own order of the list
+   * @param found what earlier incarnations have left. All of it is offered: which was committed is
+   *     not known, and any attempt's output is as good as another's (§3.3)
    */
-  static Behavior<Command> create(WorkerSetup setup, long life, List<AttemptId> found) {
-    return Behaviors.setup(context -> new MapOutputs(context, setup, life, found));
+  static Behavior<Command> create(WorkerSetup setup, long incarnation, List<AttemptId> found) {
+    return Behaviors.setup(context -> new MapOutputs(context, setup, incarnation, found));
   }
 
   static int sum(byte[] bytes) {
@@ -167,12 +167,12 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
     String job = fetch.reduce().job();
     List<AttemptId> all = committed.getOrDefault(job, List.of());
     OutputCursor from =
-        fetch.from().life() == life && fetch.from().index() <= all.size()
+        fetch.from().incarnation() == incarnation && fetch.from().index() <= all.size()
             ? fetch.from()
-            : new OutputCursor(life, 0, 0);
+            : new OutputCursor(incarnation, 0, 0);
     int listed = all.size();
     List<AttemptId> next =
-        List.copyOf(all.subList(from.index(), Math.min(listed, from.index() + MOST_PARTS)));
+        List.copyOf(all.subList(from.index(), Math.min(listed, from.index() + MAX_PARTS)));
     boolean expectsMore = unsettled.stream().anyMatch(map -> map.job().equals(job));
     return disk.get(
         () -> {
@@ -205,7 +205,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
             new OutputPart(
                 map.task().number(), map.attempt(), there.start(), there.length(), offset, count));
         if (bytes.capacity() > 0 && offset + count < there.length()) {
-          return new OutputCursor(life, index, offset + count);
+          return new OutputCursor(incarnation, index, offset + count);
         }
       } catch (IOException gone) {
         bytes.position(before); // the reduce task will miss it, and its map task runs again
@@ -216,6 +216,6 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
         break;
       }
     }
-    return new OutputCursor(life, index, 0);
+    return new OutputCursor(incarnation, index, 0);
   }
 }

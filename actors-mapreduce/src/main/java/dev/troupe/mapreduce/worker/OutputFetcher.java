@@ -64,7 +64,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
 
   private record Resume(Source source) implements Command {}
 
-  private enum Look implements Command {
+  private enum Check implements Command {
     INSTANCE
   }
 
@@ -146,7 +146,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
                 MapReduceActors.attempt(reduce),
                 OutputBatch.class,
                 context.messageAdapter(OutputBatch.class, Came::new));
-    timers.startTimerWithFixedDelay(Look.INSTANCE, settings.repeatAfter().dividedBy(2));
+    timers.startTimerWithFixedDelay(Check.INSTANCE, settings.repeatAfter().dividedBy(2));
   }
 
   /**
@@ -172,7 +172,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
         .onMessage(Written.class, this::onWritten)
         .onMessage(Linked.class, this::onLinked)
         .onMessage(Resume.class, resume -> onResume(resume.source()))
-        .onMessageEquals(Look.INSTANCE, this::onLook)
+        .onMessageEquals(Check.INSTANCE, this::onCheck)
         .onSignal(PostStop.class, stop -> onStop())
         .build();
   }
@@ -207,7 +207,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     }
   }
 
-  /** Asks for as many batches as there is room for. */
+  /** Asks for as many batches as there is space for. */
   private Behavior<Command> goOn() {
     if (input.isWhole()) {
       if (writing == 0 && linking.isEmpty()) {
@@ -222,7 +222,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     }
     if (expectsAll && Stream.of(queued, asked, linking, paused).allMatch(Set::isEmpty)) {
       expectsAll = false;
-      owner.tell(new FetchEvent.Missing(input.missing(AttemptReport.MOST_MISSING), known));
+      owner.tell(new FetchEvent.Missing(input.missing(AttemptReport.MAX_MISSING), known));
     }
     return this;
   }
@@ -236,8 +236,8 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     asked.add(source);
     Address node = source.node.outputs();
     boolean inPlace = node.node().equals(self.node()) || source.links == Links.POSSIBLE;
-    int most = inPlace ? 0 : settings.piece();
-    setup.network().send(node, new FetchOutputs(self, source.request, reduce, source.cursor, most));
+    int max = inPlace ? 0 : settings.piece();
+    setup.network().send(node, new FetchOutputs(self, source.request, reduce, source.cursor, max));
   }
 
   private Behavior<Command> onBatch(OutputBatch batch) {
@@ -370,7 +370,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   }
 
   /** A silent node is asked again after the others, so that it does not hold them up. */
-  private Behavior<Command> onLook() {
+  private Behavior<Command> onCheck() {
     long now = setup.clock().monotonicNanos();
     for (Source source : List.copyOf(asked)) {
       if (now - source.askedNanos >= settings.repeatAfter().toNanos()) {

@@ -109,10 +109,10 @@ final class ReduceInput {
   }
 
   /** The first map tasks whose output it lacks. */
-  List<MissingOutput> missing(int most) {
+  List<MissingOutput> missing(int max) {
     return IntStream.range(0, attempts.length)
         .filter(map -> attempts[map] == NONE)
-        .limit(most)
+        .limit(max)
         .mapToObj(map -> new MissingOutput(map, NONE, true))
         .toList();
   }

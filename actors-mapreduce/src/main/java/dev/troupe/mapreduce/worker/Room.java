@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.worker;
 
 import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.AttemptState;
-import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.SpaceWatch;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import java.util.LinkedHashMap;
@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Tracks a worker's lack of disk room, for its reports. */
+/** Tracks a worker's lack of disk space, for its reports. */
 final class Room {
 
   private final SortedMap<String, String> evicted = new TreeMap<>();
@@ -20,10 +20,10 @@ final class Room {
   /** Attempts of evicted jobs, until their coordinators settle them. They have no files. */
   private final Map<AttemptId, AttemptReport> failed = new LinkedHashMap<>();
 
-  private RoomWatch.News state = new RoomWatch.Enough();
+  private SpaceWatch.News state = new SpaceWatch.Enough();
 
-  void take(RoomWatch.News news) {
-    if (news instanceof RoomWatch.Evicted eviction) {
+  void take(SpaceWatch.News news) {
+    if (news instanceof SpaceWatch.Evicted eviction) {
       evicted.put(eviction.job(), eviction.cause());
     } else {
       state = news;
@@ -31,12 +31,12 @@ final class Room {
   }
 
   boolean isEnough() {
-    return state instanceof RoomWatch.Enough;
+    return state instanceof SpaceWatch.Enough;
   }
 
-  /** Why no job has room; empty if one may. */
+  /** Why no job has space; empty if one may. */
   String full() {
-    return state instanceof RoomWatch.Full full ? full.cause() : "";
+    return state instanceof SpaceWatch.Full full ? full.cause() : "";
   }
 
   boolean hasEvicted(String job) {

@@ -13,7 +13,7 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.owner.JobOwner;
-import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.SpaceWatch;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
@@ -55,7 +55,7 @@ public final class Slots {
   public record Mailbox(
       ActorRef<AttemptReport> reports,
       ActorRef<ToWorker> network,
-      Consumer<RoomWatch.News> room,
+      Consumer<SpaceWatch.News> room,
       BiConsumer<ActorRef<?>, String> watch) {}
 
   /** An attempt that this worker has. */
@@ -101,9 +101,9 @@ public final class Slots {
   private final JobJars jars;
   private final KeptPipelines pipelines;
   private final Room room = new Room();
-  private final RoomWatch watch;
+  private final SpaceWatch watch;
   private final Address self;
-  private final long life;
+  private final long incarnation;
   private final Mailbox mailbox;
   private final ActorRef<MapOutputs.Command> outputs;
   private final SortedMap<String, Running> attempts = new TreeMap<>();
@@ -120,7 +120,7 @@ public final class Slots {
       ActorContext<?> context,
       Mailbox mailbox,
       WorkerSetup setup,
-      RoomWatch.Starter starter,
+      SpaceWatch.Starter starter,
       Found found) {
     this.context = context;
     this.setup = setup;
@@ -128,11 +128,11 @@ public final class Slots {
     this.disk = new LocalDisk(setup.io());
     this.jars = new JobJars(setup.files(), disk, folder);
     this.pipelines = new KeptPipelines(setup, jars, this::dropFiles);
-    this.life = setup.random().nextLong();
+    this.incarnation = setup.random().nextLong();
     this.mailbox = mailbox;
     this.self = setup.network().register(MapReduceActors.WORKER, ToWorker.class, mailbox.network());
     found.jobs().forEach(job -> jobs.put(job, 0L));
-    this.outputs = context.spawn(MapOutputs.create(setup, life, found.outputs()), "outputs");
+    this.outputs = context.spawn(MapOutputs.create(setup, incarnation, found.outputs()), "outputs");
     this.watch = starter.start(mailbox.room());
     watch.watch(jobs.keySet());
     tellAll();
@@ -177,7 +177,7 @@ public final class Slots {
       if (room.hasEvicted(order.attempt().job())) {
         room.fail(TaskAttempt.running(order), self.node());
         tellAll();
-      } else if (room.isEnough() && hasRoomFor(order)) {
+      } else if (room.isEnough() && hasSpaceFor(order)) {
         begin(order);
         tellAll();
       } else {
@@ -202,7 +202,7 @@ public final class Slots {
   /**
    * Each job may have as many reduce tasks here as there are slots, so none waits for another's.
    */
-  private boolean hasRoomFor(Order order) {
+  private boolean hasSpaceFor(Order order) {
     if (order instanceof RunMap) {
       return busy() < setup.slots();
     }
@@ -321,7 +321,7 @@ public final class Slots {
               registry,
               new WorkerReport(
                   self,
-                  life,
+                  incarnation,
                   ++number,
                   setup.rack(),
                   room.isEnough() ? setup.slots() : 0,
@@ -351,10 +351,10 @@ public final class Slots {
     return attempts.values().stream().filter(all -> all.report.id().job().equals(job)).toList();
   }
 
-  // ---- room on the disk
+  // ---- space on the disk
 
-  public void onRoom(RoomWatch.News news) {
-    if (!(news instanceof RoomWatch.Evicted evicted)) {
+  public void onSpace(SpaceWatch.News news) {
+    if (!(news instanceof SpaceWatch.Evicted evicted)) {
       room.take(news);
     } else if (jobs.containsKey(evicted.job())) {
       room.take(news);
@@ -392,7 +392,7 @@ public final class Slots {
   // ---- jobs that have ended
 
   private void onSeen(ReportSeen seen) {
-    if (seen.life() != life) {
+    if (seen.incarnation() != incarnation) {
       return; // an answer to the worker before this one, whose reports had numbers of their own
     }
     for (Map.Entry<String, Long> job : List.copyOf(jobs.entrySet())) {

@@ -234,7 +234,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     if (end.failure() == null) {
       tell(AttemptState.READY, 1, List.of(), end.result(), null);
     } else {
-      work.end(); // the coordinator may need that room to journal the failure
+      work.end(); // the coordinator may need that space to journal the failure
       Fault fault = AttemptWork.fault(end.failure());
       tell(AttemptState.FAILED, 1, damaged(fault), null, fault);
     }

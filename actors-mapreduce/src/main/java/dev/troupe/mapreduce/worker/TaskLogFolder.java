@@ -60,14 +60,14 @@ public final class TaskLogFolder {
     }
   }
 
-  private record Stored(File file, long millis, long room) {
+  private record Stored(File file, long millis, long space) {
     /** Empty for administrators. */
     Optional<String> owner() {
       return JobOwner.of(file.getParentFile().getName());
     }
   }
 
-  /** The room of a short file, which thus limits their number too. */
+  /** The space of a short file, which thus limits their number too. */
   private static final int BLOCK = 4 << 10;
 
   private static final Pattern NAME = Pattern.compile("(.+)-([0-9]{1,10})\\.log");
@@ -77,7 +77,7 @@ public final class TaskLogFolder {
   private final NodeClock clock;
 
   /** What the last {@link #trim} has left, and the logs that were closed since. */
-  private long room;
+  private long space;
 
   /** The folder is made with the first log. */
   public TaskLogFolder(Path root, Limits limits, NodeClock clock) {
@@ -113,8 +113,8 @@ public final class TaskLogFolder {
   }
 
   private synchronized void added(long bytes) {
-    room += Math.max(BLOCK, bytes);
-    if (room > limits.bytes()) {
+    space += Math.max(BLOCK, bytes);
+    if (space > limits.bytes()) {
       trim();
     }
   }
@@ -146,31 +146,31 @@ public final class TaskLogFolder {
   }
 
   /** Nothing if there is no such log. */
-  byte[] read(AttemptId attempt, long offset, int most) throws IOException {
-    if (!JobPaths.isId(attempt.job()) || offset < 0 || most < 0) {
+  byte[] read(AttemptId attempt, long offset, int max) throws IOException {
+    if (!JobPaths.isId(attempt.job()) || offset < 0 || max < 0) {
       return new byte[0];
     }
     try (FileChannel file = FileChannel.open(file(attempt));
         InputStream in = Channels.newInputStream(file)) {
       file.position(Math.min(offset, file.size()));
-      return in.readNBytes(most);
+      return in.readNBytes(max);
     } catch (NoSuchFileException e) {
       return new byte[0];
     }
   }
 
-  /** The room that they take, with those of running attempts. */
+  /** The space that they take, with those of running attempts. */
   public long bytes() {
     return new FileBytes().addFolder(root).sum();
   }
 
-  /** Gives room back to a disk that is short of it. */
+  /** Gives space back to a disk that is short of it. */
   public void deleteOlderHalf() {
     trimTo(bytes() / 2);
   }
 
   /**
-   * Deletes the logs that are too old, then the oldest of the users with the most until some room
+   * Deletes the logs that are too old, then the oldest of the users with the most until some space
    * is free.
    */
   void trim() {
@@ -186,9 +186,9 @@ public final class TaskLogFolder {
             .map(file -> new Stored(file, file.lastModified(), Math.max(BLOCK, file.length())))
             .sorted(Comparator.comparingLong(Stored::millis))
             .toList();
-    room = all.stream().mapToLong(Stored::room).sum();
+    space = all.stream().mapToLong(Stored::space).sum();
     // An eighth less than the limit, or each further log would need this search.
-    long goal = room > limit ? limit - limit / 8 : room;
+    long goal = space > limit ? limit - limit / 8 : space;
     long oldest = clock.wallMillis() - limits.age().toMillis();
     Map<Optional<String>, Deque<Stored>> kept = new HashMap<>();
     Map<Optional<String>, Long> held = new HashMap<>();
@@ -197,20 +197,20 @@ public final class TaskLogFolder {
         delete(log);
       } else {
         kept.computeIfAbsent(log.owner(), any -> new ArrayDeque<>()).add(log);
-        held.merge(log.owner(), log.room(), Long::sum);
+        held.merge(log.owner(), log.space(), Long::sum);
       }
     }
-    while (room > goal && !held.isEmpty()) {
-      Optional<String> most = Collections.max(held.keySet(), Comparator.comparing(held::get));
-      Stored log = kept.get(most).remove();
-      held.compute(most, (owner, bytes) -> bytes > log.room() ? bytes - log.room() : null);
+    while (space > goal && !held.isEmpty()) {
+      Optional<String> max = Collections.max(held.keySet(), Comparator.comparing(held::get));
+      Stored log = kept.get(max).remove();
+      held.compute(max, (owner, bytes) -> bytes > log.space() ? bytes - log.space() : null);
       delete(log);
     }
   }
 
   private void delete(Stored log) {
     if (log.file().delete()) {
-      room -= log.room();
+      space -= log.space();
       log.file().getParentFile().delete(); // only an empty one goes
     }
   }

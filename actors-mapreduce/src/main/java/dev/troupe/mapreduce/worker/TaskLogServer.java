@@ -41,10 +41,10 @@ public final class TaskLogServer extends AbstractBehavior<TaskLogServer.Command>
   private static final Duration TRIM_INTERVAL = Duration.ofMinutes(10);
 
   /** So that a listing fits into one message. */
-  private static final int MOST_LISTED = 4_000;
+  private static final int MAX_LISTED = 4_000;
 
   /** Further requests are dropped, and come again. */
-  private static final int MOST_READS = 8;
+  private static final int MAX_READS = 8;
 
   private final TaskLogFolder folder;
   private final Network network;
@@ -96,7 +96,7 @@ public final class TaskLogServer extends AbstractBehavior<TaskLogServer.Command>
   }
 
   private void answer(Address replyTo, long id, LocalDisk.Work<ToClient> work) {
-    if (reading < MOST_READS) {
+    if (reading < MAX_READS) {
       reading++;
       getContext()
           .pipeToSelf(
@@ -112,13 +112,13 @@ public final class TaskLogServer extends AbstractBehavior<TaskLogServer.Command>
 
   private LogList list(ListLogs request) {
     List<TaskLog> all = folder.list(node, request.job(), request.task());
-    int count = Math.min(all.size(), MOST_LISTED);
+    int count = Math.min(all.size(), MAX_LISTED);
     return new LogList(request.id(), List.copyOf(all.subList(0, count)), all.size() - count);
   }
 
   private LogPiece read(ReadLog request) throws IOException {
-    int most = Math.min(request.most(), TaskLogs.PIECE);
-    return new LogPiece(request.id(), folder.read(request.attempt(), request.offset(), most));
+    int max = Math.min(request.most(), TaskLogs.PIECE);
+    return new LogPiece(request.id(), folder.read(request.attempt(), request.offset(), max));
   }
 
   private Behavior<Command> onRead(Read read) {

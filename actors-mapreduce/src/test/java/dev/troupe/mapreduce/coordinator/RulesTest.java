@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RulesTest {
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
-  private static final Patience PATIENCE =
+  private static final Patience TIMEOUT =
       new Patience(Duration.ofSeconds(10), 10, 3, Duration.ofSeconds(3));
   private static final Map<String, String> RACKS = Map.of("a", "left", "b", "left", "c", "right");
 
@@ -106,7 +106,7 @@ class RulesTest {
   }
 
   private static boolean again(long runs, long still, long median, boolean nearEnd) {
-    return Rules.wantsAnother(PATIENCE, runs * SECOND, still * SECOND, median * SECOND, nearEnd);
+    return Rules.wantsAnother(TIMEOUT, runs * SECOND, still * SECOND, median * SECOND, nearEnd);
   }
 
   @Test

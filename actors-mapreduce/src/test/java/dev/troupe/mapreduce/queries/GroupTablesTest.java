@@ -240,7 +240,7 @@ class GroupTablesTest {
 
   /** A task without an engine. */
   private final class Alone implements Task {
-    private static final int MOST_BYTES = 1_300;
+    private static final int MAX_BYTES = 1_300;
 
     private final List<Map.Entry<ShuffleKey, byte[]>> pairs = new ArrayList<>();
     private final boolean blocks;
@@ -253,7 +253,7 @@ class GroupTablesTest {
 
     @Override
     public void emit(ShuffleKey key, byte[] value) {
-      assertThat(value.length).isLessThanOrEqualTo(MOST_BYTES);
+      assertThat(value.length).isLessThanOrEqualTo(MAX_BYTES);
       pairs.add(Map.entry(key, value));
     }
 
@@ -299,7 +299,7 @@ class GroupTablesTest {
 
     @Override
     public Parameters parameters() {
-      return new Parameters(Map.of("record.max-bytes", String.valueOf(MOST_BYTES)));
+      return new Parameters(Map.of("record.max-bytes", String.valueOf(MAX_BYTES)));
     }
 
     @Override

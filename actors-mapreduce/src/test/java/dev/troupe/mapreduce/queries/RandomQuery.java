@@ -55,7 +55,7 @@ import java.util.stream.Stream;
  */
 public final class RandomQuery implements Pipeline {
   static final int INPUTS = 3;
-  private static final int MOST_ROWS = 3_000;
+  private static final int MAX_ROWS = 3_000;
   private static final List<String> TAGS =
       List.of("", "a", "ab", "b", "a\0b", "é", "x".repeat(300));
 
@@ -499,11 +499,11 @@ public final class RandomQuery implements Pipeline {
           case 6 ->
               left.rows.stream()
                   .flatMap(a -> right.rows.stream().map(b -> pair(Optional.of(a), Optional.of(b))))
-                  .limit(MOST_ROWS + 1)
+                  .limit(MAX_ROWS + 1)
                   .toList();
           default -> plainJoin(left.rows, right.rows, byBoth, kind);
         };
-    if (kind == 3 || rows.size() > MOST_ROWS) {
+    if (kind == 3 || rows.size() > MAX_ROWS) {
       return new Known(
           left.table.union(right.table),
           Stream.concat(left.rows.stream(), right.rows.stream()).toList());

@@ -84,7 +84,7 @@ class AcceptedJobsTest {
     }
     JobAccepted job = AcceptedJobs.of("job", spec(5_000), files, 7);
     assertThat(AcceptedJobs.bytes(job))
-        .isLessThan(AcceptedJobs.MOST_BYTES)
+        .isLessThan(AcceptedJobs.MAX_BYTES)
         .isGreaterThan(CODEC.toBytes(job).length - 1_000L);
   }
 

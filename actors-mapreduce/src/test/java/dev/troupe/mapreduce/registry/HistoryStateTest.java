@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 class HistoryStateTest {
 
   private static final KryoCodec CODEC = KryoCodec.of(new MapReduceKryo(), new NetKryo());
-  private static final int MOST_JOBS = 30;
+  private static final int MAX_JOBS = 30;
 
-  private HistoryState state = new HistoryState(MOST_JOBS);
+  private HistoryState state = new HistoryState(MAX_JOBS);
   private String job = "job";
   private long now;
 
@@ -57,7 +57,7 @@ class HistoryStateTest {
             tuple(true, false, STOPPED),
             tuple(false, true, DONE),
             tuple(false, false, RUNNING));
-    assertThat(shown().get(0).why()).hasSize(AttemptChange.MOST_WHY);
+    assertThat(shown().get(0).why()).hasSize(AttemptChange.MAX_WHY);
   }
 
   @Test
@@ -103,13 +103,13 @@ class HistoryStateTest {
       tell(map, 0, RUNNING, DONE);
     }
     Object stored = CODEC.fromBytes(CODEC.toBytes(state.toSnapshot()));
-    state = HistoryState.of((HistoryState.Snapshot) stored, MOST_JOBS);
+    state = HistoryState.of((HistoryState.Snapshot) stored, MAX_JOBS);
     tell(200_001, 0, RUNNING, DONE);
 
     assertThat(state.shown(job, 0).cut()).isTrue();
-    assertThat(shown()).hasSize(1 + JobAttempts.MOST_USUAL);
+    assertThat(shown()).hasSize(1 + JobAttempts.MAX_USUAL);
     assertThat(shown().get(0).outcome()).isEqualTo(LOST);
-    assertThat(shown().get(1).task()).isEqualTo(TaskId.map(200_002 - JobAttempts.MOST_USUAL));
+    assertThat(shown().get(1).task()).isEqualTo(TaskId.map(200_002 - JobAttempts.MAX_USUAL));
   }
 
   @Test
@@ -118,14 +118,14 @@ class HistoryStateTest {
       tell(map, 0, RUNNING, FAILED);
       tell(map, 1, RUNNING);
     }
-    assertThat(shown()).hasSize(JobAttempts.MOST_SHOWN);
+    assertThat(shown()).hasSize(JobAttempts.MAX_SHOWN);
     assertThat(CODEC.toBytes(state.shown(job, 0)).length).isLessThan(200_000);
   }
 
   @Test
   void theOldestJobsAreForgottenByCountAndBySize() {
-    for (int attempts : List.of(1, JobAttempts.MOST_USUAL)) {
-      for (int number = 0; number < 2 * MOST_JOBS; number++) {
+    for (int attempts : List.of(1, JobAttempts.MAX_USUAL)) {
+      for (int number = 0; number < 2 * MAX_JOBS; number++) {
         job = attempts + "-" + number;
         for (int map = 0; map < attempts; map++) {
           tell(map, 0, RUNNING, DONE);
@@ -133,7 +133,7 @@ class HistoryStateTest {
       }
       assertThat(shown()).hasSize(attempts);
       assertThat(state.toSnapshot().jobs())
-          .hasSize(Math.min(MOST_JOBS, 1 + HistoryState.MOST_ATTEMPTS / attempts));
+          .hasSize(Math.min(MAX_JOBS, 1 + HistoryState.MAX_ATTEMPTS / attempts));
     }
   }
 

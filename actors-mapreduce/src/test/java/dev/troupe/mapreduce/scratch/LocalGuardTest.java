@@ -23,7 +23,7 @@ class LocalGuardTest {
 
   @TempDir Path folder;
 
-  private record OneMebibyte(Path folder) implements ScratchRoom {
+  private record OneMebibyte(Path folder) implements ScratchSpace {
     @Override
     public long measure() {
       return (1 << 20) - new FileBytes().addFolder(folder).sum();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScratchGuardTest {
 
   /** A disk that a chain's driver keeps full until it is failed. */
-  private static final class Driver implements JobProcesses, ScratchRoom {
+  private static final class Driver implements JobProcesses, ScratchSpace {
     final CompletableFuture<String> failed = new CompletableFuture<>();
 
     @Override
@@ -43,15 +43,15 @@ class ScratchGuardTest {
   @Test
   void aDriverThatFillsTheDiskFailsAndNoJobIsEvictedForIt(@TempDir Path jobs) {
     Driver driver = new Driver();
-    List<RoomWatch.News> news = new CopyOnWriteArrayList<>();
-    RoomWatch guard =
+    List<SpaceWatch.News> news = new CopyOnWriteArrayList<>();
+    SpaceWatch guard =
         ScratchGuard.within(driver, new ScratchFiles(jobs, () -> driver, Optional.empty()))
             .start(news::add);
     try {
       guard.watch(Set.of("bystander"));
       assertThat(Await.await(driver.failed)).startsWith("chain: ").contains("900 MiB", "is full");
-      Await.until("room", () -> news.contains(new RoomWatch.Enough()));
-      assertThat(news).noneMatch(RoomWatch.Evicted.class::isInstance);
+      Await.until("room", () -> news.contains(new SpaceWatch.Enough()));
+      assertThat(news).noneMatch(SpaceWatch.Evicted.class::isInstance);
     } finally {
       guard.close();
     }

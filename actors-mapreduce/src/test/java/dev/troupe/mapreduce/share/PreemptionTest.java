@@ -31,8 +31,8 @@ class PreemptionTest {
     return IntStream.range(0, slots).mapToObj(slot -> claim(job, node, true)).toList();
   }
 
-  private List<AttemptId> afterWaiting(int patience, String needy) {
-    Preemption preemption = new Preemption(Duration.ofNanos(patience));
+  private List<AttemptId> afterWaiting(int timeout, String needy) {
+    Preemption preemption = new Preemption(Duration.ofNanos(timeout));
     assertThat(check(preemption, needy, 0)).isEmpty();
     assertThat(check(preemption, needy, 9)).isEmpty();
     List<AttemptId> losers = check(preemption, needy, 10);

@@ -201,15 +201,15 @@ class JobShapesTest {
     String input = file("in", lines.toString());
     Job job = builder -> builder.mapper(Readings.class).groupByFirst(1).reducer(Earliest.class);
 
-    for (int most : List.of(0, 2, 1_000)) {
+    for (int max : List.of(0, 2, 1_000)) {
       List<String> expected = new ArrayList<>();
       times.forEach(
           (station, all) -> {
             List<Long> sorted = all.stream().sorted().toList();
             expected.add(
-                station + "\t" + sorted.get(0) + " " + sorted.stream().limit(most).toList());
+                station + "\t" + sorted.get(0) + " " + sorted.stream().limit(max).toList());
           });
-      var parts = run(job, Map.of("most", String.valueOf(most)), input);
+      var parts = run(job, Map.of("most", String.valueOf(max)), input);
       assertThat(String.join("", parts.values()).lines())
           .containsExactlyInAnyOrderElementsOf(expected);
     }

@@ -13,10 +13,10 @@ import org.apache.pekko.actor.Cancellable;
 final class RollingUpgrade {
   private static final Duration SHORTEST = Duration.ofSeconds(8);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
-  private static final int CALM_LOOKS = 20;
-  private static final int MOST_REMEDIES = 3;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(100);
+  private static final int CALM_CHECKS = 20;
+  private static final int MAX_REMEDIES = 3;
 
   private final Sim sim;
   private final Collection<String> divergences;
@@ -38,7 +38,7 @@ final class RollingUpgrade {
   /** Spreads the restarts over the faults, or over some seconds if those are shorter. */
   void during(Duration time, Runnable faults) {
     Duration span = time.compareTo(SHORTEST) < 0 ? SHORTEST : time;
-    Duration period = span.dividedBy(sim.nodes().size() + 1L).plus(LOOK_AGAIN);
+    Duration period = span.dividedBy(sim.nodes().size() + 1L).plus(CHECK_AGAIN);
     Cancellable restarts = sim.events("upgrade", period, this::upgradeAny);
     faults.run();
     sim.runFor(span.minus(time));
@@ -83,14 +83,14 @@ final class RollingUpgrade {
         upgrade(node, true);
       }
       sim.runUntil(
-          "the member restarts", () -> upgraded.contains(node.name()) && node.isUp(), PATIENCE);
+          "the member restarts", () -> upgraded.contains(node.name()) && node.isUp(), TIMEOUT);
     }
   }
 
   /** Follows the members' advice if crashes have left only commands of the first version. */
   void awaitTakeover() {
     for (int remedies = 0; !becomesCalm(); remedies++) {
-      if (remedies == MOST_REMEDIES) {
+      if (remedies == MAX_REMEDIES) {
         throw sim.failure("the next version takes over", String.join("\n", divergences));
       }
       sim.trace("the first version is started once more");
@@ -105,10 +105,10 @@ final class RollingUpgrade {
 
   private boolean becomesCalm() {
     int calm = 0;
-    for (long left = PATIENCE.dividedBy(LOOK_AGAIN); left > 0 && calm < CALM_LOOKS; left--) {
-      sim.runFor(LOOK_AGAIN);
+    for (long left = TIMEOUT.dividedBy(CHECK_AGAIN); left > 0 && calm < CALM_CHECKS; left--) {
+      sim.runFor(CHECK_AGAIN);
       calm = divergences.isEmpty() ? calm + 1 : 0;
     }
-    return calm == CALM_LOOKS;
+    return calm == CALM_CHECKS;
   }
 }

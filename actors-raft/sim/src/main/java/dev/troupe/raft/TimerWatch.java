@@ -9,7 +9,7 @@ final class TimerWatch {
   /** Simulated clocks count nanoseconds in a long. */
   private static final Duration LONGEST_OUTAGE = Duration.ofDays(3_650);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Sim sim;
   private long index;
@@ -50,7 +50,7 @@ final class TimerWatch {
   /** No timer fires afterwards, so that the members can come to rest. */
   void awaitFirings() {
     if (nextDue <= passed) {
-      sim.runUntil("each timer fires", () -> nextDue > passed, PATIENCE);
+      sim.runUntil("each timer fires", () -> nextDue > passed, TIMEOUT);
     }
     stopped = true;
   }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 final class CallerRuns extends AbstractExecutorService {
 
   /** Sending or receiving a message takes about ten. A flood is left to the pool. */
-  static final int MOST_IN_A_ROW = 64;
+  static final int MAX_IN_A_ROW = 64;
 
   private final ExecutorService pool;
 
@@ -48,7 +48,7 @@ final class CallerRuns extends AbstractExecutorService {
 
   private void run(Queue<Runnable> tasks) {
     try {
-      for (int i = 0; i < MOST_IN_A_ROW && !tasks.isEmpty(); i++) {
+      for (int i = 0; i < MAX_IN_A_ROW && !tasks.isEmpty(); i++) {
         try {
           tasks.element().run();
         } finally {

@@ -20,7 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class FieldSums {
   /** Paths or aliases of one field, among which all choices are tried. */
-  private static final int MOST_PARTS = 16;
+  private static final int MAX_PARTS = 16;
 
   /** Behind a field's name, a key of its own: the field has a sum, but holds only its default. */
   private static final String AT_DEFAULT = "=";
@@ -160,7 +160,7 @@ public final class FieldSums {
   }
 
   private static boolean isSumOfSome(long sum, Collection<Long> parts) {
-    if (parts.size() > MOST_PARTS) {
+    if (parts.size() > MAX_PARTS) {
       return false;
     }
     LongStream sums = LongStream.of(0);

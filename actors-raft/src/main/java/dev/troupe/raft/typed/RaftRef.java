@@ -39,7 +39,7 @@ public final class RaftRef {
     }
   }
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(50);
 
   /** Each try of a command that the leader cannot read puts a rejection into the log. */
   private static final Duration AWAIT_DEPLOYMENT = Duration.ofMillis(250);
@@ -99,14 +99,16 @@ public final class RaftRef {
       return CompletableFuture.failedFuture(
           new RaftRequestException(Outcome.UNKNOWN, "the snapshot is not on disk yet", null));
     }
-    Callable<CompletionStage<Boolean>> again = () -> awaitSnapshot(index, left.minus(LOOK_AGAIN));
+    Callable<CompletionStage<Boolean>> again = () -> awaitSnapshot(index, left.minus(CHECK_AGAIN));
     return this.<Boolean>send(
-            Call.Kind.READ, Control.HAS_SNAPSHOT.frame(Long.toString(index)), left.plus(LOOK_AGAIN))
+            Call.Kind.READ,
+            Control.HAS_SNAPSHOT.frame(Long.toString(index)),
+            left.plus(CHECK_AGAIN))
         .thenCompose(
             taken ->
                 taken
                     ? CompletableFuture.completedFuture(true)
-                    : Patterns.after(LOOK_AGAIN, system, again));
+                    : Patterns.after(CHECK_AGAIN, system, again));
   }
 
   private <R> CompletionStage<R> send(Call.Kind kind, byte[] frame, Duration timeout) {

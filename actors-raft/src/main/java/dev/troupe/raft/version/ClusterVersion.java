@@ -5,7 +5,7 @@ import static dev.troupe.raft.version.UpgradeRules.PROGRAM;
 
 import dev.troupe.journal.JournalException;
 import dev.troupe.raft.version.UpgradeRules.View;
-import dev.troupe.raft.version.VersionExchange.Look;
+import dev.troupe.raft.version.VersionExchange.Check;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -207,13 +207,13 @@ public final class ClusterVersion implements Extension {
     if (standing.fresh() && now.all().isEmpty()) {
       decide(now, Map.of()); // a lone founder serves its first request at once
     }
-    exchange.tell(Look.AT_UNKNOWN);
+    exchange.tell(Check.AT_UNKNOWN);
   }
 
   /** To be called when a node has come or gone. */
   @InternalApi
-  public void lookAgain() {
-    exchange.tell(Look.AT_ALL);
+  public void checkAgain() {
+    exchange.tell(Check.AT_ALL);
   }
 
   /** The oldest program that may get Raft's messages from this node. */

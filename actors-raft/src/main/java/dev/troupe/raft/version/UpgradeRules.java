@@ -68,7 +68,7 @@ final class UpgradeRules {
           .filter(node -> roster.awaited().containsKey(node) || heard.containsKey(node));
     }
 
-    int least(int own, ToIntFunction<Standing> step) {
+    int min(int own, ToIntFunction<Standing> step) {
       return counted()
           .mapToInt(node -> heard.containsKey(node) ? step.applyAsInt(heard.get(node)) : EARLIER)
           .reduce(own, Math::min);
@@ -95,9 +95,9 @@ final class UpgradeRules {
     int ready = view.settled() ? own.offered() : EARLIER;
     if (view.roster().role() != Role.FOLLOWER) {
       boolean decides = view.settled() && !fresh;
-      ready = decides ? view.least(ready, Standing::offered) : EARLIER;
-      floor = decides ? Math.max(floor, view.least(ready, Standing::ready)) : floor;
-      version = decides ? Math.max(version, view.least(floor, Standing::floor)) : version;
+      ready = decides ? view.min(ready, Standing::offered) : EARLIER;
+      floor = decides ? Math.max(floor, view.min(ready, Standing::ready)) : floor;
+      version = decides ? Math.max(version, view.min(floor, Standing::floor)) : version;
     }
     return new Standing(own.offered(), ready, floor, version, fresh, PROGRAM);
   }

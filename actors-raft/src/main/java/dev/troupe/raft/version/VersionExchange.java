@@ -31,7 +31,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(3);
 
-  enum Look {
+  enum Check {
     AT_UNKNOWN,
     /** Any node may have come back with another program. */
     AT_ALL
@@ -71,7 +71,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
   static Behavior<Object> create(ClusterVersion version) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(Look.AT_UNKNOWN, INTERVAL);
+          timers.startTimerWithFixedDelay(Check.AT_UNKNOWN, INTERVAL);
           return Behaviors.setup(context -> new VersionExchange(context, version));
         });
   }
@@ -79,13 +79,13 @@ final class VersionExchange extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Look.class, this::onLook)
+        .onMessage(Check.class, this::onCheck)
         .onMessage(Probed.class, this::onProbed)
         .onMessage(VersionReport.class, this::onReport)
         .build();
   }
 
-  private Behavior<Object> onLook(Look look) {
+  private Behavior<Object> onCheck(Check check) {
     Roster named = version.roster();
     boolean follows = named.role() == Roster.Role.FOLLOWER;
     boolean hasChanged = watch(follows ? Map.of() : version.members());
@@ -100,7 +100,7 @@ final class VersionExchange extends AbstractBehavior<Object> {
       (follows && !silent.containsAll(voters) ? voters : nodes).forEach(this::probe);
     } else if (!follows) {
       roster.awaited().keySet().stream()
-          .filter(node -> look == Look.AT_ALL || hasChanged || !hasRisen(heard.get(node)))
+          .filter(node -> check == Check.AT_ALL || hasChanged || !hasRisen(heard.get(node)))
           .forEach(this::probe);
     }
     return this;

@@ -97,7 +97,7 @@ public class CallerRunsTest {
           }
         });
     assertThat(elsewhere).succeedsWithin(LIMIT);
-    assertThat(here).hasValue(CallerRuns.MOST_IN_A_ROW);
+    assertThat(here).hasValue(CallerRuns.MAX_IN_A_ROW);
   }
 
   @Test

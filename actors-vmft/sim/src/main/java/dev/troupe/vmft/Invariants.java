@@ -44,7 +44,7 @@ final class Invariants {
 
   private final VmWorld world;
   private final Map<Long, Epoch> epochs = new HashMap<>();
-  private final Map<Long, Integer> crashesAtLife = new HashMap<>();
+  private final Map<Long, Integer> crashesAtIncarnation = new HashMap<>();
   private final Map<CopyId, Integer> crashesAtReport = new HashMap<>();
   private final Map<CopyId, Stage> stages = new HashMap<>();
   private final Set<CopyId> whole = new HashSet<>();
@@ -152,12 +152,12 @@ final class Invariants {
   }
 
   private int crashesBefore(CopyId copy) {
-    return crashesAtLife.get(copy.life());
+    return crashesAtIncarnation.get(copy.incarnation());
   }
 
-  /** The arbiter may choose a life that has just ended. */
-  void onStart(String node, long life) {
-    crashesAtLife.put(life, world.crashes(node));
+  /** The arbiter may choose an incarnation that has just ended. */
+  void onStart(String node, long incarnation) {
+    crashesAtIncarnation.put(incarnation, world.crashes(node));
   }
 
   private void onReport(Report report) {

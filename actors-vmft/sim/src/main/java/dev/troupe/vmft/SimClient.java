@@ -16,7 +16,7 @@ final class SimClient implements Ports.Socket {
   private final VmWorld world;
   private final long number;
   private final String node;
-  private final int life;
+  private final int incarnation;
   private final ActorRef<Gateway.Input> gateway;
   private final Deque<Request> unanswered = new ArrayDeque<>();
   private final StringBuilder text = new StringBuilder();
@@ -35,7 +35,7 @@ final class SimClient implements Ports.Socket {
     this.world = world;
     this.number = number;
     this.node = node;
-    this.life = world.sim.node(node).lives();
+    this.incarnation = world.sim.node(node).lives();
     this.gateway = world.gateway(node).orElseThrow();
     tell(new Gateway.Accepted(number, this));
   }
@@ -43,7 +43,7 @@ final class SimClient implements Ports.Socket {
   /** A connection ends with its gateway's node. */
   boolean isOpen() {
     SimNode there = world.sim.node(node);
-    return !isClosed && there.isUp() && there.lives() == life;
+    return !isClosed && there.isUp() && there.lives() == incarnation;
   }
 
   boolean isWaiting() {
@@ -99,7 +99,7 @@ final class SimClient implements Ports.Socket {
       text.delete(0, end + 1);
     }
     taken += packet.bytes().length;
-    if (taken >= Packet.LEAST_CREDIT) {
+    if (taken >= Packet.MIN_CREDIT) {
       send(Packet.credit(number, taken));
       taken = 0;
     }

@@ -109,7 +109,7 @@ final class VmWorld extends SimWorld {
             system.dispatchers().lookup(DispatcherSelector.fromConfig(MACHINES)),
             any -> true,
             () -> Optional.of(ARBITER));
-    invariants.onStart(name, host.life());
+    invariants.onStart(name, host.incarnation());
     leaving.remove(name);
 
     guests.put(name, new NodeGuests(host, root::spawn));
@@ -156,14 +156,14 @@ final class VmWorld extends SimWorld {
 
   private Ports ports(String node) {
     return (spec, gateway) -> {
-      String life = life(node);
-      gateways.put(life, gateway);
+      String incarnation = incarnation(node);
+      gateways.put(incarnation, gateway);
       gateway.tell(new Gateway.Listening(new Endpoint(node, node, spec.port(), "")));
-      return () -> gateways.remove(life, gateway);
+      return () -> gateways.remove(incarnation, gateway);
     };
   }
 
-  private String life(String node) {
+  private String incarnation(String node) {
     return node + " " + sim.node(node).lives();
   }
 
@@ -208,7 +208,8 @@ final class VmWorld extends SimWorld {
 
   /** The open port of a node that is up. */
   Optional<ActorRef<Gateway.Input>> gateway(String node) {
-    return Optional.ofNullable(gateways.get(life(node))).filter(open -> sim.node(node).isUp());
+    return Optional.ofNullable(gateways.get(incarnation(node)))
+        .filter(open -> sim.node(node).isUp());
   }
 
   /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
@@ -234,10 +235,10 @@ final class VmWorld extends SimWorld {
     if (!it.isUp() || !leaving.add(node)) {
       return;
     }
-    int life = it.lives();
+    int incarnation = it.lives();
     Runnable end =
         () -> {
-          if (it.isUp() && it.lives() == life) {
+          if (it.isUp() && it.lives() == incarnation) {
             orderlyStops.merge(node, 1, Integer::sum);
             it.crash();
             restartAfter(node, away);
@@ -267,8 +268,8 @@ final class VmWorld extends SimWorld {
   }
 
   private List<WatchedMachine> live(String node) {
-    int life = sim.node(node).lives();
-    return machines.stream().filter(machine -> machine.isLiveOn(node, life)).toList();
+    int incarnation = sim.node(node).lives();
+    return machines.stream().filter(machine -> machine.isLiveOn(node, incarnation)).toList();
   }
 
   int liveMachines(String node) {

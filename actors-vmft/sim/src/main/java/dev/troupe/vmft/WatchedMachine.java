@@ -14,19 +14,19 @@ import java.util.function.Predicate;
 final class WatchedMachine implements Machine {
   private final Machine machine;
   private final String node;
-  private final int life;
+  private final int incarnation;
   private final Predicate<Input> crashesAt;
   private boolean isHalted;
 
-  WatchedMachine(Machine machine, String node, int life, Predicate<Input> crashesAt) {
+  WatchedMachine(Machine machine, String node, int incarnation, Predicate<Input> crashesAt) {
     this.machine = machine;
     this.node = node;
-    this.life = life;
+    this.incarnation = incarnation;
     this.crashesAt = crashesAt;
   }
 
-  boolean isLiveOn(String otherNode, int otherLife) {
-    return !isHalted && node.equals(otherNode) && life == otherLife;
+  boolean isLiveOn(String otherNode, int otherIncarnation) {
+    return !isHalted && node.equals(otherNode) && incarnation == otherIncarnation;
   }
 
   @Override

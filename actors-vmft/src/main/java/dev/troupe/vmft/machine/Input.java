@@ -21,6 +21,6 @@ public sealed interface Input {
   /** The connection is gone, in both directions. The guest can still read what has arrived. */
   record Reset(long connection) implements Input {}
 
-  /** So many more bytes of the output have left, which makes room for further writes. */
+  /** So many more bytes of the output have left, which makes space for further writes. */
   record Taken(long connection, int bytes) implements Input {}
 }

@@ -16,11 +16,11 @@ import run.endive.wasm.types.DataSegment;
 /**
  * A guest's memory, as one array. Unlike Endive's own, it reserves its limit in the node's share of
  * the heap, so that no guest fails for what another takes. It also shows its pages without a copy,
- * and has room behind its end for a saved stack. What is public, the compiled code uses.
+ * and has space behind its end for a saved stack. What is public, the compiled code uses.
  */
 @SuppressWarnings("removal") // the interface still demands its methods for threads
 public final class GuestMemory implements Memory {
-  /** The room behind the end. */
+  /** The space behind the end. */
   static final int SPARE_BYTES = 256 << 10;
 
   private static final VarHandle SHORTS = byteArrayViewVarHandle(short[].class, LITTLE_ENDIAN);
@@ -99,20 +99,20 @@ public final class GuestMemory implements Memory {
     maximumPages = reservedPages;
   }
 
-  void limitTo(int most) {
-    reserve(most);
-    maximumPages = most;
+  void limitTo(int max) {
+    reserve(max);
+    maximumPages = max;
   }
 
   /** A copy of a guest from another node may have more than this node's own limit. */
-  private void reserve(int most) {
-    if (most > reservedPages) {
-      heap.add((long) (most - reservedPages) * PAGE_SIZE + (reservedPages == 0 ? SPARE_BYTES : 0));
-      reservedPages = most;
+  private void reserve(int max) {
+    if (max > reservedPages) {
+      heap.add((long) (max - reservedPages) * PAGE_SIZE + (reservedPages == 0 ? SPARE_BYTES : 0));
+      reservedPages = max;
     }
   }
 
-  /** Makes the room behind the end accessible, and gives its address. */
+  /** Makes the space behind the end accessible, and gives its address. */
   int openSpare() {
     end = pages * PAGE_SIZE + SPARE_BYTES;
     return pages * PAGE_SIZE;

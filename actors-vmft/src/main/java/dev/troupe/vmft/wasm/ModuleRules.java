@@ -27,7 +27,7 @@ final class ModuleRules {
   static final String THREADS = "a guest cannot have threads, whose order no log could replay";
   static final String START = "_start";
 
-  private static final int MOST_TABLE_ENTRIES = 1 << 20;
+  private static final int MAX_TABLE_ENTRIES = 1 << 20;
   private static final List<ValType> NUMBERS =
       List.of(ValType.I32, ValType.I64, ValType.F32, ValType.F64);
 
@@ -64,8 +64,8 @@ final class ModuleRules {
         IntStream.range(0, module.tableSection().tableCount())
                 .mapToLong(i -> module.tableSection().getTable(i).limits().min())
                 .sum()
-            <= MOST_TABLE_ENTRIES,
-        "the module's tables have more than " + MOST_TABLE_ENTRIES + " entries");
+            <= MAX_TABLE_ENTRIES,
+        "the module's tables have more than " + MAX_TABLE_ENTRIES + " entries");
     for (FunctionBody body : module.codeSection().functionBodies()) {
       body.instructions().forEach(ModuleRules::checkInstruction);
     }

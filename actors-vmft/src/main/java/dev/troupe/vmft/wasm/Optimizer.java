@@ -27,8 +27,8 @@ import org.objectweb.asm.tree.VarInsnNode;
  * as it is.
  */
 final class Optimizer implements Opcodes {
-  private static final int MOST_CASES = 16;
-  private static final int MOST_UNCHECKED = 100;
+  private static final int MAX_CASES = 16;
+  private static final int MAX_UNCHECKED = 100;
   private static final String CHECK = "checkInterruption";
   private static final Pattern ACCESS = Pattern.compile("memory(Read|Write)(Byte|Int|Long)");
   private static final Pattern COMPARISON = Pattern.compile("I(32|64)_(EQZ?|NE|[LG][TE]_S)");
@@ -103,7 +103,7 @@ final class Optimizer implements Opcodes {
     }
     if (check != null) {
       code.insert(check);
-    } else if (isFunction && code.size() > MOST_UNCHECKED) {
+    } else if (isFunction && code.size() > MAX_UNCHECKED) {
       code.insert(new MethodInsnNode(INVOKESTATIC, GuestClasses.MEMORY, CHECK, "()V"));
     }
   }
@@ -116,7 +116,7 @@ final class Optimizer implements Opcodes {
   private void split(
       AbstractInsnNode whole, List<Integer> keys, List<LabelNode> cases, LabelNode otherwise) {
     int size = keys.size();
-    if (size > MOST_CASES
+    if (size > MAX_CASES
         && whole.getPrevious() instanceof VarInsnNode key
         && key.getOpcode() == ILOAD) {
       LabelNode upper = new LabelNode();

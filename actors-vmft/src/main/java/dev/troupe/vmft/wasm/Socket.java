@@ -41,7 +41,7 @@ final class Socket {
     return !finished && !reset;
   }
 
-  int room() {
+  int space() {
     return WINDOW_BYTES - untaken;
   }
 

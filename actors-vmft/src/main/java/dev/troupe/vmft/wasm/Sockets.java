@@ -24,17 +24,17 @@ import java.util.Map;
  * the console, 3 is the listener, and the others are accepted connections.
  */
 final class Sockets {
-  static final int MOST_DESCRIPTORS = 4096;
+  static final int MAX_DESCRIPTORS = 4096;
   static final int NOT_READY = -1;
 
   /** Reset connections that wait to be accepted. No gateway counts them any longer. */
-  private static final int MOST_RESET_WAITING = 512;
+  private static final int MAX_RESET_WAITING = 512;
 
   /** A gateway sends at least so much before the guest must read. */
-  private static final int MOST_PEEKED = 16 << 10;
+  private static final int MAX_PEEKED = 16 << 10;
 
   private static final int LISTENER = 3;
-  private static final int MOST_VECTORS = 1024;
+  private static final int MAX_VECTORS = 1024;
   private static final int NON_BLOCKING = 4;
   private static final int PEEK = 1;
   private static final int WAIT_FOR_ALL = 2;
@@ -95,8 +95,8 @@ final class Sockets {
 
   private void connect(long connection, Turn turn) {
     if (!isOpen(LISTENER)
-        || (backlog.size() >= MOST_RESET_WAITING
-            && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING)) {
+        || (backlog.size() >= MAX_RESET_WAITING
+            && backlog.stream().filter(waiting -> waiting.reset).count() >= MAX_RESET_WAITING)) {
       turn.outputs.add(new Output.Reset(connection));
     } else {
       backlog.add(new Socket(connection));
@@ -143,7 +143,7 @@ final class Sockets {
       wasListenerAsked = true;
       return toRead && !backlog.isEmpty() ? backlog.size() : NOT_READY;
     }
-    int bytes = toRead ? socket.unread() : socket.room();
+    int bytes = toRead ? socket.unread() : socket.space();
     return bytes > 0 || (toRead ? socket.finished : socket.shutDown) ? bytes : NOT_READY;
   }
 
@@ -159,7 +159,7 @@ final class Sockets {
     while (isOpen(free)) {
       free++;
     }
-    if (free == MOST_DESCRIPTORS) {
+    if (free == MAX_DESCRIPTORS) {
       return Errno.MFILE;
     } else if (free == descriptors.size()) {
       descriptors.add(null);
@@ -179,7 +179,7 @@ final class Sockets {
       return failed(Errno.CONNRESET, resultAt);
     }
     if (flags == (PEEK | WAIT_FOR_ALL) && mustPeekLater(socket, wanted)) {
-      return wanted > MOST_PEEKED ? Errno.NOBUFS : blocked(socket, turn);
+      return wanted > MAX_PEEKED ? Errno.NOBUFS : blocked(socket, turn);
     }
     int length = Math.min(wanted - progress, socket.unread());
     eachPart(vectors, length, (address, done, part) -> socket.peek(done, memory, address, part));
@@ -206,7 +206,7 @@ final class Sockets {
     if (socket.reset || socket.shutDown) {
       return failed(Errno.PIPE, resultAt);
     }
-    int length = Math.min(wanted - progress, socket.room());
+    int length = Math.min(wanted - progress, socket.space());
     ByteBuffer bytes = ByteBuffer.allocate(length);
     eachPart(vectors, length, (address, done, part) -> bytes.put(memory.readBytes(address, part)));
     turn.moved(length);
@@ -247,7 +247,7 @@ final class Sockets {
 
   /** The bytes in an array of pointers and lengths; negative if there are too many of either. */
   private int lengthOf(int vectors, int count) {
-    if (count < 0 || count > MOST_VECTORS) {
+    if (count < 0 || count > MAX_VECTORS) {
       return -1;
     }
     long sum = 0;

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class Wasi {
   private static final int CLOCKS = 4;
   private static final int SEED_BYTES = 32;
-  private static final int MOST_SUBSCRIPTIONS = 4 * Sockets.MOST_DESCRIPTORS;
+  private static final int MAX_SUBSCRIPTIONS = 4 * Sockets.MAX_DESCRIPTORS;
   private static final int SUBSCRIPTION_BYTES = 48;
   private static final int EVENT_BYTES = 32;
   private static final byte CLOCK_EVENT = 0;
@@ -160,7 +160,7 @@ final class Wasi {
   }
 
   private int poll(int subscriptions, int events, int count, int countAt, Turn turn) {
-    if (count <= 0 || count > MOST_SUBSCRIPTIONS) {
+    if (count <= 0 || count > MAX_SUBSCRIPTIONS) {
       return INVAL;
     }
     int end = memory.range(subscriptions, count * SUBSCRIPTION_BYTES) + count * SUBSCRIPTION_BYTES;

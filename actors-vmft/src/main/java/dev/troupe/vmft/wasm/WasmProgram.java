@@ -24,7 +24,7 @@ import run.endive.wasm.types.ValType;
 /** A module as JVM classes. */
 final class WasmProgram implements Program {
   /** A function with more instructions will hardly fit into a JVM method, and is interpreted. */
-  private static final int MOST_INSTRUCTIONS = 20_000;
+  private static final int MAX_INSTRUCTIONS = 20_000;
 
   private static final int FUNCTIONS_PER_CLASS = 512;
 
@@ -42,7 +42,7 @@ final class WasmProgram implements Program {
 
   WasmProgram(WasmLoader.Checked checked, WasmSettings settings, HeapShare share) {
     WasmModule whole = checked.module();
-    Compiled compiled = compile(whole, MOST_INSTRUCTIONS);
+    Compiled compiled = compile(whole, MAX_INSTRUCTIONS);
     this.code = compiled.code();
     this.module = ModuleReader.withOnlyBodies(whole, compiled.interpreted());
     this.stacks = checked.stacks();
@@ -59,10 +59,10 @@ final class WasmProgram implements Program {
       Function<Instance, run.endive.runtime.Machine> code, Set<Integer> interpreted) {}
 
   /** Endive can find large functions by itself, but begins anew after each, which takes seconds. */
-  private static Compiled compile(WasmModule module, int mostInstructions) {
+  private static Compiled compile(WasmModule module, int maxInstructions) {
     Set<Integer> interpreted = new HashSet<>();
     for (int i = 0; i < module.codeSection().functionBodyCount(); i++) {
-      if (module.codeSection().getFunctionBody(i).instructions().size() > mostInstructions) {
+      if (module.codeSection().getFunctionBody(i).instructions().size() > maxInstructions) {
         interpreted.add(module.importSection().importCount() + i);
       }
     }
@@ -75,8 +75,8 @@ final class WasmProgram implements Program {
     try {
       return new Compiled(GuestClasses.load(compiler.build().compile().collector()), interpreted);
     } catch (WasmEngineException e) {
-      if (e.getCause() instanceof MethodTooLargeException && mostInstructions > 0) {
-        return compile(module, mostInstructions / 2);
+      if (e.getCause() instanceof MethodTooLargeException && maxInstructions > 0) {
+        return compile(module, maxInstructions / 2);
       }
       throw e;
     }

@@ -61,8 +61,8 @@ final class Conversation implements AutoCloseable {
   }
 
   /** From 1 to the given size; half of them small. */
-  int size(int most) {
-    return 1 + random.nextInt(toss() ? most : Math.min(most, 2000));
+  int size(int max) {
+    return 1 + random.nextInt(toss() ? max : Math.min(max, 2000));
   }
 
   boolean toss() {

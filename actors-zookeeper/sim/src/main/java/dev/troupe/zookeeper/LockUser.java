@@ -49,13 +49,13 @@ final class LockUser implements SimClient.Listener {
   private void onQueued(Response response) {
     if (response instanceof Response.Created created) {
       own = created;
-      look();
+      check();
     } else { // the container has gone between the two creates
       giveUp();
     }
   }
 
-  private void look() {
+  private void check() {
     ahead = null;
     client.ask(new Request.GetChildren(LOCK, false, false), this::onQueue);
   }
@@ -81,7 +81,7 @@ final class LockUser implements SimClient.Listener {
           seen -> {
             ahead = path;
             if (seen instanceof Response.Failed) {
-              look();
+              check();
             }
           });
     }
@@ -90,7 +90,7 @@ final class LockUser implements SimClient.Listener {
   @Override
   public void onEvent(Response.Event event) {
     if (event.path().equals(ahead)) {
-      look();
+      check();
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Follows the log as the first member applies it. The state machine says only which write it has
  * executed, and which session or znode it has ended; the model says whether it may, and what comes
- * of it. Each other member, and each later life, must come to the same.
+ * of it. Each other member, and each later incarnation, must come to the same.
  *
  * <p>That shows writes to be linearizable without a search: each takes effect here, after it was
  * sent and before it is answered.

@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
-/** A client's connection to one life of a member. As TCP, it delivers in order, or breaks. */
+/**
+ * A client's connection to one incarnation of a member. As TCP, it delivers in order, or breaks.
+ */
 final class SimLink implements Peer {
   /** One direction. */
   private final class Pipe {
@@ -46,7 +48,7 @@ final class SimLink implements Peer {
   private final ZooKeeperWorld world;
   private final SimClient client;
   private final SimNode member;
-  private final int life;
+  private final int incarnation;
   private final Pipe up = new Pipe();
   private final Pipe down = new Pipe();
   private boolean toldOfTheEnd;
@@ -57,7 +59,7 @@ final class SimLink implements Peer {
     this.client = client;
     this.number = number;
     this.member = world.sim.node(member);
-    this.life = this.member.lives();
+    this.incarnation = this.member.lives();
     this.handshake = handshake;
   }
 
@@ -87,15 +89,15 @@ final class SimLink implements Peer {
         });
   }
 
-  boolean memberLives() {
-    return member.isUp() && member.lives() == life;
+  boolean memberIncarnations() {
+    return member.isUp() && member.lives() == incarnation;
   }
 
   /** A machine that has started again resets the connection; one without power says nothing. */
   private void toMember(Runnable arrival) {
     up.carry(
         () -> {
-          if (memberLives()) {
+          if (memberIncarnations()) {
             arrival.run();
           } else if (member.isUp() || world.oneIn(2)) {
             down.carry(() -> client.onBroken(this));

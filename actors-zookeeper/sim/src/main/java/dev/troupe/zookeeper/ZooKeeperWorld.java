@@ -90,8 +90,8 @@ final class ZooKeeperWorld implements AutoCloseable {
   }
 
   /** Nanoseconds between so many milliseconds. */
-  long between(long leastMillis, long mostMillis) {
-    return sim.random().nextLong(leastMillis * MILLI, mostMillis * MILLI);
+  long between(long minMillis, long maxMillis) {
+    return sim.random().nextLong(minMillis * MILLI, maxMillis * MILLI);
   }
 
   <T> T anyOf(List<T> some) {

@@ -14,7 +14,7 @@ import org.apache.zookeeper.data.Id;
  * How a {@link ZooKeeperClient} connects.
  *
  * @param connectString such as {@code 10.0.0.1:2181,10.0.0.2:2181/chroot}
- * @param sessionTimeout the wish; the service brings it into its own range
+ * @param sessionTimeout the request; the service brings it into its own range
  * @param requestLimit how long one request waits for its answer
  * @param maxOutstanding how many requests may be under way
  * @param auth {@code user:password}, which each session proves
@@ -67,9 +67,9 @@ public record ClientSettings(
         connectString, sessionTimeout, limit, maxOutstanding, auth, acl, properties);
   }
 
-  public ClientSettings withMaxOutstanding(int most) {
+  public ClientSettings withMaxOutstanding(int max) {
     return new ClientSettings(
-        connectString, sessionTimeout, requestLimit, most, auth, acl, properties);
+        connectString, sessionTimeout, requestLimit, max, auth, acl, properties);
   }
 
   public ClientSettings withAuth(String userAndPassword) {

@@ -44,7 +44,7 @@ final class Link {
   private final ClientSettings settings;
   private final Object lock;
   private final Consumer<SessionState> listener;
-  private final Semaphore room;
+  private final Semaphore space;
   private final ZooKeeper handle;
   private final WatchTable watches = new WatchTable();
   private volatile SessionState state = SessionState.CONNECTING;
@@ -57,7 +57,7 @@ final class Link {
     this.settings = settings;
     this.lock = lock;
     this.listener = listener;
-    this.room = new Semaphore(settings.maxOutstanding());
+    this.space = new Semaphore(settings.maxOutstanding());
     ZKClientConfig config = new ZKClientConfig();
     // With SASL each connection begins with a reverse lookup of the server's name.
     config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
@@ -148,14 +148,14 @@ final class Link {
     if (state.isEnd()) {
       return CompletableFuture.failedFuture(failure(Code.SESSIONEXPIRED, path));
     }
-    if (!room.tryAcquire()) {
+    if (!space.tryAcquire()) {
       return CompletableFuture.failedFuture(new ZooKeeperFailure.Overloaded(path));
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
       send.accept(handle, (code, value) -> answered(result, path, code, value));
     } catch (IllegalArgumentException wrong) {
-      room.release();
+      space.release();
       return CompletableFuture.failedFuture(
           new ZooKeeperFailure.Refused(Code.BADARGUMENTS, path, wrong.getMessage()));
     }
@@ -170,9 +170,9 @@ final class Link {
                         : thrown));
   }
 
-  /** A request that has passed its time limit takes room until here, as the handle keeps it. */
+  /** A request that has passed its time limit takes space until here, as the handle keeps it. */
   private <T> void answered(CompletableFuture<T> result, String path, int code, T value) {
-    room.release();
+    space.release();
     if (code == Code.OK.intValue()) {
       result.complete(value);
     } else {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 public final class ZooKeeperSession extends Znodes {
   private static final long PAUSE_MILLIS = 100;
-  private static final int MOST_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 4;
 
   private final Link link;
 
@@ -48,7 +48,7 @@ public final class ZooKeeperSession extends Znodes {
 
   private static Executor afterPause(int doublings) {
     return CompletableFuture.delayedExecutor(
-        PAUSE_MILLIS << Math.min(doublings, MOST_DOUBLINGS), TimeUnit.MILLISECONDS, Runnable::run);
+        PAUSE_MILLIS << Math.min(doublings, MAX_DOUBLINGS), TimeUnit.MILLISECONDS, Runnable::run);
   }
 
   private static <T> void attempt(

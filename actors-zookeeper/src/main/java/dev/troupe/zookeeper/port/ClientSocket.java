@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   private static final Logger LOG = LoggerFactory.getLogger(ClientSocket.class);
   private static final int MAX_HANDSHAKE_BYTES = 1024;
-  private static final long ROOM_AGAIN_MILLIS = 10;
+  private static final long SPACE_AGAIN_MILLIS = 10;
 
   private enum Phase {
     HANDSHAKE,
@@ -54,7 +54,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   private boolean known;
   private boolean working;
   private boolean again;
-  private boolean looksForRoom;
+  private boolean looksForSpace;
 
   ClientSocket(PortState shared, ClientLogin login) {
     UserCheck users = new UserCheck(shared.settings(), login);
@@ -94,7 +94,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     work();
   }
 
-  /** Writes and reads as far as there is room. A write may end at once, and call this again. */
+  /** Writes and reads as far as there is space. A write may end at once, and call this again. */
   private void work() {
     again = true;
     if (working) {
@@ -112,7 +112,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       working = false;
     }
     if (!outbound.isEmpty() && !outbound.awaitsClient()) {
-      lookForRoomSoon();
+      lookForSpaceSoon();
     } else if (phase == Phase.ENDING && known && outbound.isEmpty()) {
       end("the server has ended it");
     }
@@ -179,20 +179,20 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
     if (stop == Inbound.Stop.GARBAGE) {
       end("a frame has an impossible length");
     } else if (stop == Inbound.Stop.NO_ROOM && !outbound.awaitsClient()) {
-      lookForRoomSoon();
+      lookForSpaceSoon();
     }
   }
 
-  /** Other connections free the port's room, and do not know who waits for it. */
-  private void lookForRoomSoon() {
-    if (!looksForRoom && socket.channel().isActive()) {
-      looksForRoom = true;
-      Runnable look =
+  /** Other connections free the port's space, and do not know who waits for it. */
+  private void lookForSpaceSoon() {
+    if (!looksForSpace && socket.channel().isActive()) {
+      looksForSpace = true;
+      Runnable check =
           () -> {
-            looksForRoom = false;
+            looksForSpace = false;
             work();
           };
-      var unused = socket.executor().schedule(look, ROOM_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+      var unused = socket.executor().schedule(check, SPACE_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -243,7 +243,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
             work();
           } else {
             LOG.warn("closing the connection of {}: it does not keep up with its watches", address);
-            outbound.clear(); // at once, so that the next connection finds the room
+            outbound.clear(); // at once, so that the next connection finds the space
             end("too many watch events wait");
           }
         });

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Cuts one connection's bytes into requests, as long as the port has room for them. */
+/** Cuts one connection's bytes into requests, as long as the port has space for them. */
 final class Inbound {
   /** Why no further request was taken. */
   enum Stop {

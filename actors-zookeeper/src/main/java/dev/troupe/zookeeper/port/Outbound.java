@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * One connection's replies on their way to its socket. A reply only points into the tree until the
- * socket has room, and is written a buffer at a time. So a connection holds few bytes, however long
- * its replies are.
+ * socket has space, and is written a buffer at a time. So a connection holds few bytes, however
+ * long its replies are.
  */
 final class Outbound {
   /** Waiting replies keep old versions of data in the heap. */
@@ -65,15 +65,16 @@ final class Outbound {
     return unsent > 0;
   }
 
-  /** Writes the next batch, unless the last one is still under way or the port has no room. */
+  /** Writes the next batch, unless the last one is still under way or the port has no space. */
   void write(ChannelHandlerContext socket) {
-    if (unsent > 0 || !hasRoomForMore(0)) {
+    if (unsent > 0 || !hasSpaceForMore(0)) {
       return;
     }
     ByteBuf out = socket.alloc().ioBuffer();
     do {
       writeNext(out);
-    } while (out.readableBytes() < ReplyWriter.BUFFER_BYTES && hasRoomForMore(out.readableBytes()));
+    } while (out.readableBytes() < ReplyWriter.BUFFER_BYTES
+        && hasSpaceForMore(out.readableBytes()));
     unsent = out.readableBytes();
     budget.add(unsent);
     var unused =
@@ -87,7 +88,7 @@ final class Outbound {
                 });
   }
 
-  private boolean hasRoomForMore(long own) {
+  private boolean hasSpaceForMore(long own) {
     return writer.isWithinReply()
         ? budget.allows(own, ReplyWriter.BUFFER_BYTES)
         : !waiting.isEmpty() && budget.allows(own, waiting.peek().response().bytes());

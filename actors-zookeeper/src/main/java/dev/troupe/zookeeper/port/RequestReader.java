@@ -49,8 +49,8 @@ final class RequestReader {
    */
   private static final int MAX_PARTS_BYTES = 1 << 20;
 
-  private static final int LEAST_OPERATION_BYTES = 14;
-  private static final int LEAST_ACL_ENTRY_BYTES = 12;
+  private static final int MIN_OPERATION_BYTES = 14;
+  private static final int MIN_ACL_ENTRY_BYTES = 12;
 
   private final ByteBuf in;
   private int partsBytes;
@@ -162,30 +162,30 @@ final class RequestReader {
       if (done) {
         return List.copyOf(all);
       }
-      countPart(LEAST_OPERATION_BYTES);
+      countPart(MIN_OPERATION_BYTES);
       all.add(operation.apply(type));
     }
   }
 
   private List<Acl> acl() {
-    return list(LEAST_ACL_ENTRY_BYTES, () -> new Acl(integer(), new Id(text(), text())));
+    return list(MIN_ACL_ENTRY_BYTES, () -> new Acl(integer(), new Id(text(), text())));
   }
 
   private List<String> texts() {
     return list(Integer.BYTES, this::text);
   }
 
-  private <T> List<T> list(int leastBytes, Supplier<T> element) {
+  private <T> List<T> list(int minBytes, Supplier<T> element) {
     List<T> all = new ArrayList<>();
     for (int left = length(); left > 0; left--) {
-      countPart(leastBytes);
+      countPart(minBytes);
       all.add(element.get());
     }
     return List.copyOf(all);
   }
 
-  private void countPart(int leastBytes) {
-    partsBytes += leastBytes;
+  private void countPart(int minBytes) {
+    partsBytes += minBytes;
     if (partsBytes > MAX_PARTS_BYTES) {
       throw new Malformed(ErrorCode.MARSHALLING_ERROR);
     }

@@ -79,7 +79,7 @@ public final class ZooKeeperPort implements AutoCloseable {
               + " needs troupe.zookeeper.auth.required = on or troupe.zookeeper.allowed-networks");
     }
     Users users = Users.get(member.system());
-    long room = settings.maxBufferBytes();
+    long space = settings.maxBufferBytes();
     PortState shared =
         new PortState(
             member.server(),
@@ -90,8 +90,8 @@ public final class ZooKeeperPort implements AutoCloseable {
                 access.accounts(),
                 config.getStringList("troupe.zookeeper.public-words"),
                 settings.authRequired()),
-            new Budget(room),
-            new Budget(room),
+            new Budget(space),
+            new Budget(space),
             new EventBacklog.Room(settings.maxWatchBytes()));
     var secured = access.openTls("ZooKeeper").map(between::andThen).orElse(between);
     ClientPort sockets = new ClientPort("ZooKeeper", access, users, loops(member.loop()));
@@ -110,11 +110,11 @@ public final class ZooKeeperPort implements AutoCloseable {
     return new ZooKeeperPort(sockets, member.loop(), settings.stallTimeout().toMillis() / 4);
   }
 
-  private ZooKeeperPort(ClientPort sockets, NodeLoop server, long look) {
+  private ZooKeeperPort(ClientPort sockets, NodeLoop server, long check) {
     this.sockets = sockets;
     this.loop = server.loop();
     this.stallChecks =
-        loop.scheduleWithFixedDelay(this::checkStalls, look, look, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(this::checkStalls, check, check, TimeUnit.MILLISECONDS);
   }
 
   /** With few processors, threads that wake each other cost more than they gain. */

@@ -43,7 +43,7 @@ public final class LeaderElection extends OneAtATime<LeaderElection.GetLeader> {
   /** Nobody stands. */
   public record Vacant() implements Reply {}
 
-  private Ticket.Wish wish;
+  private Ticket.Request wish;
   private ActorRef<Object> ticket;
 
   private LeaderElection(Setup setup) {
@@ -57,7 +57,8 @@ public final class LeaderElection extends OneAtATime<LeaderElection.GetLeader> {
    */
   public static Behavior<Command> create(
       ZooKeeperClient client, String path, String name, ActorRef<Tenure> candidate) {
-    Ticket.Wish wish = new Ticket.Wish(Ticket.EXCLUSIVE, bytes(name), Optional.empty(), candidate);
+    Ticket.Request wish =
+        new Ticket.Request(Ticket.EXCLUSIVE, bytes(name), Optional.empty(), candidate);
     return behavior(client, path, setup -> new LeaderElection(setup).standing(wish));
   }
 
@@ -66,7 +67,7 @@ public final class LeaderElection extends OneAtATime<LeaderElection.GetLeader> {
     return behavior(client, path, setup -> new LeaderElection(setup).idle());
   }
 
-  private Behavior<Object> standing(Ticket.Wish candidacy) {
+  private Behavior<Object> standing(Ticket.Request candidacy) {
     wish = candidacy;
     serve(wish.owner());
     stand();

@@ -36,7 +36,7 @@ final class Ticket extends Recipe {
   /**
    * @param limit of the wait; none for a candidate
    */
-  record Wish(String kind, byte[] data, Optional<Duration> limit, ActorRef<Tenure> owner) {}
+  record Request(String kind, byte[] data, Optional<Duration> limit, ActorRef<Tenure> owner) {}
 
   record GiveUp() implements DeadLetterSuppression {}
 
@@ -46,30 +46,31 @@ final class Ticket extends Recipe {
 
   private record Overdue() {}
 
-  private final Wish wish;
+  private final Request request;
   private final ActorRef<Object> parent;
   private OwnZnode znode;
   private OwnZnode.Made own;
   private boolean granted;
   private Tenure last;
 
-  private Ticket(Setup setup, Wish wish, ActorRef<Object> parent) {
+  private Ticket(Setup setup, Request request, ActorRef<Object> parent) {
     super(setup);
-    this.wish = wish;
+    this.request = request;
     this.parent = parent;
-    serve(wish.owner());
-    wish.limit().ifPresent(limit -> timers.startSingleTimer(new Overdue(), limit));
+    serve(request.owner());
+    request.limit().ifPresent(limit -> timers.startSingleTimer(new Overdue(), limit));
   }
 
   static Behavior<Object> create(
-      ZooKeeperClient client, String path, Wish wish, ActorRef<Object> parent) {
-    return behavior(client, path, setup -> new Ticket(setup, wish, parent).entering());
+      ZooKeeperClient client, String path, Request request, ActorRef<Object> parent) {
+    return behavior(client, path, setup -> new Ticket(setup, request, parent).entering());
   }
 
   private Behavior<Object> entering() {
     session = client.session();
     znode =
-        new OwnZnode(session, path, Sequential.prefix(wish.kind(), client.uniqueId()), wish.data());
+        new OwnZnode(
+            session, path, Sequential.prefix(request.kind(), client.uniqueId()), request.data());
     return awaiting(
             znode.made(),
             made -> {
@@ -89,7 +90,7 @@ final class Ticket extends Recipe {
   private Behavior<Object> inLine(List<String> names) {
     for (String name : names) {
       if (CURATORS.matcher(name).matches()
-          && !(wish.kind().equals(SHARED) && name.contains("__READ__"))) {
+          && !(request.kind().equals(SHARED) && name.contains("__READ__"))) {
         String why =
             "%s: %s is Curator's, and the two would not exclude each other; take another path"
                 .formatted(path, name);
@@ -135,7 +136,9 @@ final class Ticket extends Recipe {
 
   private Behavior<Object> holding(Watch watch) {
     timers.cancelAll();
-    wish.owner().tell(granted ? new Tenure.Resumed(own.czxid()) : new Tenure.Granted(own.czxid()));
+    request
+        .owner()
+        .tell(granted ? new Tenure.Resumed(own.czxid()) : new Tenure.Granted(own.czxid()));
     granted = true;
     return awaiting(watch.fired(), this::disturbed).build();
   }
@@ -144,7 +147,7 @@ final class Ticket extends Recipe {
     if (event == EventType.NodeDeleted) {
       return end(new Tenure.Lost(own.czxid()));
     }
-    wish.owner().tell(new Tenure.Suspended(own.czxid()));
+    request.owner().tell(new Tenure.Suspended(own.czxid()));
     return confirming();
   }
 
@@ -185,8 +188,8 @@ final class Ticket extends Recipe {
               ? new Tenure.Lost(own.czxid())
               : new Failure(Failure.Reason.STOPPED, path + ": the recipe's actor has stopped");
     }
-    parent.tell(new Ended(wish.owner(), context.getSelf(), last));
-    wish.owner().tell(last);
+    parent.tell(new Ended(request.owner(), context.getSelf(), last));
+    request.owner().tell(last);
     znode.discard();
   }
 }

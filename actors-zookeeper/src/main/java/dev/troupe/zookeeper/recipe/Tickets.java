@@ -36,9 +36,9 @@ final class Tickets {
     } else if (byOwner.size() >= Recipe.MAX_WAITING) {
       refuse(owner, Failure.Reason.FULL, Recipe.MAX_WAITING + " owners hold or wait already");
     } else {
-      Ticket.Wish wish = new Ticket.Wish(kind, new byte[0], Optional.of(limit), owner);
+      Ticket.Request request = new Ticket.Request(kind, new byte[0], Optional.of(limit), owner);
       Behavior<Object> ticket =
-          Ticket.create(setup.client(), setup.path(), wish, setup.context().getSelf());
+          Ticket.create(setup.client(), setup.path(), request, setup.context().getSelf());
       byOwner.put(owner, setup.context().spawnAnonymous(ticket));
     }
     return Behaviors.same();

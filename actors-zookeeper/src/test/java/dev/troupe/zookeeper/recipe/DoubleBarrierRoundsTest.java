@@ -15,7 +15,7 @@ class DoubleBarrierRoundsTest extends RecipeStage {
   private static final int REGISTERED = 3;
 
   /** Below the probes' limit, so that a wait for the wrong round shows as its failure. */
-  private static final Duration PATIENCE = LIMIT.dividedBy(3);
+  private static final Duration TIMEOUT = LIMIT.dividedBy(3);
 
   private record Participant(
       ActorRef<DoubleBarrier.Command> actor, TestProbe<DoubleBarrier.Reply> replies) {}
@@ -37,7 +37,7 @@ class DoubleBarrierRoundsTest extends RecipeStage {
   }
 
   private static void leaving(Participant one) {
-    one.actor().tell(new DoubleBarrier.Leave(PATIENCE, one.replies().ref()));
+    one.actor().tell(new DoubleBarrier.Leave(TIMEOUT, one.replies().ref()));
   }
 
   /** The first to go waits for its partner, and for nobody else. */

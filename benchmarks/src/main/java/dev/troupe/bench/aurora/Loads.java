@@ -125,13 +125,13 @@ final class Loads {
       }
     }
     // The same rate for all that follows, which both systems can bear.
-    double least =
+    double min =
         Math.min(
             stints.spread(WRITES, OURS, Stint::perSecond).median(),
             stints.spread(WRITES, POSTGRES, Stint::perSecond).median());
     List<String> paced = new ArrayList<>(PREPARED);
     // At a higher rate the wait for the turn to write would hide what a slow node adds.
-    long rate = Math.max(1, (long) least / 4);
+    long rate = Math.max(1, (long) min / 4);
     paced.addAll(List.of("-R", "" + rate));
     figures.add("paced transactions a second", (double) rate);
     plan.progress().accept("slowing a node, again and again");

@@ -124,16 +124,16 @@ record Pgbench(Path program, Path folder, int clients) {
    *
    * @throws IOException if the four sums differ, or the number of those noted is out of its bounds
    */
-  static void checkSums(Server server, long least, long most) throws IOException, SQLException {
+  static void checkSums(Server server, long min, long max) throws IOException, SQLException {
     List<Long> found =
         server.numbers(
             "SELECT count(*), sum(delta), (SELECT sum(abalance) FROM pgbench_accounts),"
                 + " (SELECT sum(tbalance) FROM pgbench_tellers),"
                 + " (SELECT sum(bbalance) FROM pgbench_branches) FROM pgbench_history");
-    if (found.get(0) < least
-        || found.get(0) > most
+    if (found.get(0) < min
+        || found.get(0) > max
         || found.stream().skip(1).distinct().count() != 1) {
-      throw new IOException("after " + least + " commits the count and the sums are " + found);
+      throw new IOException("after " + min + " commits the count and the sums are " + found);
     }
   }
 }

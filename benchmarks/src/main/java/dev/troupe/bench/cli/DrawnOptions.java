@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /** The options that choose drawn works. */
 final class DrawnOptions {
-  private static final int MOST_WORKS = 10_000;
+  private static final int MAX_WORKS = 10_000;
 
   @Option(
       names = "--drawn",
@@ -46,8 +46,8 @@ final class DrawnOptions {
   }
 
   void check(Reporting reporting) {
-    reporting.within("--count", count, 1, MOST_WORKS);
-    works().forEach(number -> reporting.within("--only", number, 1, MOST_WORKS));
+    reporting.within("--count", count, 1, MAX_WORKS);
+    works().forEach(number -> reporting.within("--only", number, 1, MAX_WORKS));
   }
 
   /** The command that repeats one work. */

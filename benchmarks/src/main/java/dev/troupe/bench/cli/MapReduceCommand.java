@@ -285,7 +285,7 @@ final class MapReduceCommand extends ReportingCommand {
   private void check() {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--rows", rows, 1_000, 2_000_000_000);
-    reporting.within("--line-items", lineItems, TpchTables.LEAST_LINE_ITEMS, 2_000_000_000);
+    reporting.within("--line-items", lineItems, TpchTables.MIN_LINE_ITEMS, 2_000_000_000);
     if (generated != null && Files.exists(generated)) {
       throw mistake("--generate takes a new folder, but " + generated + " exists");
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 
 /** Moves a benchmark onto a cluster of {@code init}. The script gives it a network of its own. */
 final class RoundTripOption {
-  private static final int MOST_MILLIS = 200;
+  private static final int MAX_MILLIS = 200;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -30,8 +30,8 @@ final class RoundTripOption {
   Set<String> among(Set<String> systems, String ours) {
     if (millis == null) {
       return systems;
-    } else if (!(millis >= 0 && millis <= MOST_MILLIS)) {
-      throw refusal("--round-trip must be from 0 to " + MOST_MILLIS + ", not " + millis);
+    } else if (!(millis >= 0 && millis <= MAX_MILLIS)) {
+      throw refusal("--round-trip must be from 0 to " + MAX_MILLIS + ", not " + millis);
     } else if (!spec.commandLine().getParseResult().hasMatchedOption("--systems")) {
       return Set.of(ours);
     }

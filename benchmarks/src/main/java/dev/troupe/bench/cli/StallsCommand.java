@@ -21,8 +21,8 @@ final class StallsCommand extends ReportingCommand {
 
   static final String NAME = "stalls";
 
-  private static final int MOST_ELEMENTS = 100_000_000;
-  private static final int MOST_SNAPSHOTS = 100;
+  private static final int MAX_ELEMENTS = 100_000_000;
+  private static final int MAX_SNAPSHOTS = 100;
 
   @Option(
       names = "--types",
@@ -62,8 +62,8 @@ final class StallsCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
-    reporting.within("--elements", elements, 1, MOST_ELEMENTS);
-    reporting.within("--snapshots", snapshots, 1, MOST_SNAPSHOTS);
+    reporting.within("--elements", elements, 1, MAX_ELEMENTS);
+    reporting.within("--snapshots", snapshots, 1, MAX_SNAPSHOTS);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
     StallPlan plan =

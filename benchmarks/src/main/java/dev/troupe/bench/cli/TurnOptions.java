@@ -30,10 +30,10 @@ final class TurnOptions {
     this.warmUp = warmUp;
   }
 
-  void check(Reporting reporting, int leastWarmUp) {
+  void check(Reporting reporting, int minWarmUp) {
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--seconds", seconds, 1, 600);
-    reporting.within("--warm-up", warmUp, leastWarmUp, 600);
+    reporting.within("--warm-up", warmUp, minWarmUp, 600);
   }
 
   /** The plan for the report: these options, and the command's own. */

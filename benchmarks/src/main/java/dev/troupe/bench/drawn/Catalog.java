@@ -18,7 +18,7 @@ record Catalog(long seed, double scale) {
   /** Of the large tables, and likewise of the small ones. */
   static final List<Format> FORMATS = List.of(JSON_LINES, CSV, CSV, PARQUET, PARQUET, PARQUET);
 
-  private static final int LEAST_ROWS = 1_000;
+  private static final int MIN_ROWS = 1_000;
 
   /** A table has about as many values as Spark reads in two seconds on two cores. */
   Input large(int number) {
@@ -37,7 +37,7 @@ record Catalog(long seed, double scale) {
   Input small(int number) {
     Dice dice = new Dice(seed, "small" + number);
     Layout layout = Layout.draw(dice, FORMATS.get(number));
-    long rows = dice.magnitude(LEAST_ROWS, 100_000);
+    long rows = dice.magnitude(MIN_ROWS, 100_000);
     return table("small" + number, dice, layout, dice.oneOf(8, 12, 24), rows);
   }
 
@@ -68,7 +68,7 @@ record Catalog(long seed, double scale) {
   }
 
   long scaled(long rows) {
-    return Math.max(LEAST_ROWS, Math.round(rows * scale));
+    return Math.max(MIN_ROWS, Math.round(rows * scale));
   }
 
   /** Each table has three columns to group by, two numbers and a text, and more of any type. */

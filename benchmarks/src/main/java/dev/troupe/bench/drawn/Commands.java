@@ -82,11 +82,11 @@ record Commands(Dice dice, Catalog catalog) {
     Input table = catalog.kept();
     long end = table.rows * dice.between(5, 100) / 100;
     Column column = table.columns.get(1);
-    String least = column.quantile(0.9).sql();
-    String condition = "id < " + end + " AND ref >= " + least;
+    String min = column.quantile(0.9).sql();
+    String condition = "id < " + end + " AND ref >= " + min;
     return change(
         List.of(table),
-        List.of("table", "delete", "--where=id<" + end, "--where=ref>=" + least, Work.OUTPUT),
+        List.of("table", "delete", "--where=id<" + end, "--where=ref>=" + min, Work.OUTPUT),
         List.of(Work.SCRIPT, "DELETE FROM " + DELTA + " WHERE " + condition),
         "FROM t0 WHERE (" + condition + ") IS NOT TRUE");
   }

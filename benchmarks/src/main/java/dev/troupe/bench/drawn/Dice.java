@@ -19,13 +19,13 @@ final class Dice {
     return random.nextDouble() < share;
   }
 
-  int between(int least, int most) {
-    return random.nextInt(least, most + 1);
+  int between(int min, int max) {
+    return random.nextInt(min, max + 1);
   }
 
   /** A number of which each order of magnitude is as likely. */
-  long magnitude(long least, long most) {
-    return Math.round(least * Math.pow((double) most / least, random.nextDouble()));
+  long magnitude(long min, long max) {
+    return Math.round(min * Math.pow((double) max / min, random.nextDouble()));
   }
 
   @SafeVarargs

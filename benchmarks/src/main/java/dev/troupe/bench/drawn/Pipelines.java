@@ -25,7 +25,7 @@ final class Pipelines {
   /**
    * A filter keeps about so many rows of a work that sorts or writes them all, to bound its time.
    */
-  private static final int MOST_WRITTEN = 2_000_000;
+  private static final int MAX_WRITTEN = 2_000_000;
 
   private final Dice dice;
   private final Catalog catalog;
@@ -81,12 +81,12 @@ final class Pipelines {
    * Reads just the columns that the work needs, filters them, and perhaps maps one of the others.
    */
   private void begin(boolean keepsRows, boolean filtered, List<Column> fixed, List<Column> others) {
-    double most = keepsRows ? (double) catalog.scaled(MOST_WRITTEN) / table.rows : 1;
-    double share = Math.min(most, dice.oneOf(0.05, 0.3, 0.6, 0.9));
+    double max = keepsRows ? (double) catalog.scaled(MAX_WRITTEN) / table.rows : 1;
+    double share = Math.min(max, dice.oneOf(0.05, 0.3, 0.6, 0.9));
     boolean text = dice.chance(0.35);
     Column tested =
         any(1, c -> text ? c.type() == Type.TEXT : c.type().rises() && c.values() >= 100).get(0);
-    boolean filters = dice.chance(0.5) || filtered || most < 1;
+    boolean filters = dice.chance(0.5) || filtered || max < 1;
     var read = new LinkedHashSet<>(fixed);
     read.addAll(others);
     if (filters) {

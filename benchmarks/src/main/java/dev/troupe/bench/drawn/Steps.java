@@ -9,14 +9,14 @@ record Steps(Dice dice, Relation rows) {
 
   /** A declared condition or a lambda, which keeps about this share of a rising column's rows. */
   void range(Column column, double share) {
-    Code least = column.quantile(1 - share);
-    String condition = column.name() + " >= " + least.sql();
+    Code min = column.quantile(1 - share);
+    String condition = column.name() + " >= " + min.sql();
     if (!column.type().isNumber() || column.type() == Type.DECIMAL || dice.chance(0.5)) {
       String java =
-          (column.optional() ? "present(atLeast(#))" : "atLeast(#)").replace("#", least.java());
+          (column.optional() ? "present(atLeast(#))" : "atLeast(#)").replace("#", min.java());
       rows.step("where", "where(" + rows.reference(column) + ", " + java + ")", where(condition));
     } else {
-      filter("filter", column, "# >= " + least.java(), condition);
+      filter("filter", column, "# >= " + min.java(), condition);
     }
   }
 

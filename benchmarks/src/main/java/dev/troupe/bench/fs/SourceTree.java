@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class SourceTree {
   private static final Duration LIMIT = Duration.ofMinutes(30);
   private static final int FILES_PER_FOLDER = 20;
-  private static final int MOST_BYTES = 8192;
+  private static final int MAX_BYTES = 8192;
 
   private final Path archive;
   private final int files;
@@ -28,7 +28,7 @@ final class SourceTree {
       int number = i / FILES_PER_FOLDER;
       Path parent =
           Files.createDirectories(tree.resolve("module-" + number / 10 + "/src/part-" + number));
-      Pieces.write(parent.resolve("file-" + i), i, 1, 1 + random.nextInt(MOST_BYTES));
+      Pieces.write(parent.resolve("file-" + i), i, 1, 1 + random.nextInt(MAX_BYTES));
     }
     git(tree, "init -q --template=");
     git(tree, "add .");

@@ -79,12 +79,12 @@ final class HdfsFiles implements MeasuredFiles {
 
   /** HDFS has no record append, so one writer syncs a stream after each group of records. */
   @Override
-  public void append(String name, Records records, int most, Histogram latencies)
+  public void append(String name, Records records, int max, Histogram latencies)
       throws IOException {
     try (OutputStream log = first.create(name)) {
-      for (int from = 0; from < records.count(); from += most) {
+      for (int from = 0; from < records.count(); from += max) {
         long begin = System.nanoTime();
-        int next = Math.min(records.count(), from + most);
+        int next = Math.min(records.count(), from + max);
         for (int i = from; i < next; i++) {
           log.write(Records.record(i));
         }

@@ -36,8 +36,8 @@ record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measure
       }
     }
     if (plan.works().contains(FileWork.APPEND)) {
-      for (int most : plan.appending()) {
-        records(prefix + "-records-" + most, most);
+      for (int max : plan.appending()) {
+        records(prefix + "-records-" + max, max);
       }
     }
     if (plan.works().stream().anyMatch(FileWork::isOfSmallFiles)) {
@@ -48,8 +48,8 @@ record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measure
   private void measure(FileWork kind, Work work, double amount, StopWatch.Doing doing)
       throws IOException, InterruptedException {
     if (plan.works().contains(kind)) {
-      long least = kind.repeats() ? amounts.least().toNanos() : 0;
-      measurer.measure(work, latencies -> amount * doing.repeat(least, latencies));
+      long min = kind.repeats() ? amounts.least().toNanos() : 0;
+      measurer.measure(work, latencies -> amount * doing.repeat(min, latencies));
     } else if (!kind.repeats()) {
       doing.run(StopWatch.latencies());
     }
@@ -134,13 +134,13 @@ record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measure
     }
   }
 
-  private void records(String name, int most) throws IOException, InterruptedException {
+  private void records(String name, int max) throws IOException, InterruptedException {
     Records records = new Records(amounts.records());
     measure(
         FileWork.APPEND,
-        FileWork.APPEND.work(most),
+        FileWork.APPEND.work(max),
         records.count(),
-        latencies -> files.append(name, records, most, latencies));
+        latencies -> files.append(name, records, max, latencies));
     Records.Check check = records.new Check();
     files.check(name, check);
     check.end();

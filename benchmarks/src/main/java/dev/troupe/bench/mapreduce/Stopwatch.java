@@ -10,8 +10,8 @@ import java.util.OptionalDouble;
 
 /** Times the jobs of a started system, and counts its processor time between them too. */
 final class Stopwatch {
-  private static final Duration LOOK = Duration.ofMillis(250);
-  private static final int MOST_LOOKS = 60;
+  private static final Duration CHECK = Duration.ofMillis(250);
+  private static final int MAX_LOOKS = 60;
 
   private final JobRunner runner;
   private final ProcessorTime resident;
@@ -78,10 +78,10 @@ final class Stopwatch {
 
   /** Lets the system end what it does between jobs, such as compiling. */
   void awaitRest() throws IOException, InterruptedException {
-    for (int look = 0; look < MOST_LOOKS; look++) {
+    for (int check = 0; check < MAX_LOOKS; check++) {
       Duration before = all.used();
-      Thread.sleep(LOOK.toMillis());
-      if (all.used().minus(before).compareTo(LOOK.dividedBy(2)) < 0) {
+      Thread.sleep(CHECK.toMillis());
+      if (all.used().minus(before).compareTo(CHECK.dividedBy(2)) < 0) {
         return;
       }
     }

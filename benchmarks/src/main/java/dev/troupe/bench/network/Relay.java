@@ -29,10 +29,10 @@ public final class Relay {
   /** The last byte of the IPv4 destination. */
   static final int DESTINATION = VERSION + 19;
 
-  private static final int MOST_BYTES = (64 << 10) + VERSION;
+  private static final int MAX_BYTES = (64 << 10) + VERSION;
 
   /** Beyond these the readers wait, and the kernel drops packets as a full switch does. */
-  private static final int MOST_PACKETS = 8192;
+  private static final int MAX_PACKETS = 8192;
 
   /** A machine's cable. The address of the n-th ends with n, from 1. */
   interface Port {
@@ -43,7 +43,7 @@ public final class Relay {
 
   private record Packet(long due, Port to, byte[] bytes) {}
 
-  private final BlockingQueue<Packet> underWay = new ArrayBlockingQueue<>(MOST_PACKETS);
+  private final BlockingQueue<Packet> underWay = new ArrayBlockingQueue<>(MAX_PACKETS);
   private final List<? extends Port> ports;
   private final long delayNanos;
 
@@ -80,7 +80,7 @@ public final class Relay {
   }
 
   private Void collect(Port from) throws IOException, InterruptedException {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
     while (true) {
       from.read(buffer);
       long due = System.nanoTime() + delayNanos;
@@ -95,7 +95,7 @@ public final class Relay {
   }
 
   private Void deliver() throws InterruptedException {
-    ByteBuffer buffer = ByteBuffer.allocateDirect(MOST_BYTES);
+    ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
     while (true) {
       Packet packet = underWay.take();
       while (packet.due() - System.nanoTime() > 0) {

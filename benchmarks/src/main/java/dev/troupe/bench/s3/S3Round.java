@@ -85,9 +85,9 @@ record S3Round(S3Client client, GfsPlan.Amounts amounts, String prefix, Measurer
     };
   }
 
-  private void measure(Work work, double amount, Duration least, StopWatch.Doing doing)
+  private void measure(Work work, double amount, Duration min, StopWatch.Doing doing)
       throws IOException, InterruptedException {
-    measurer.measure(work, latencies -> amount * doing.repeat(least.toNanos(), latencies));
+    measurer.measure(work, latencies -> amount * doing.repeat(min.toNanos(), latencies));
   }
 
   private static void check(boolean asWritten) {

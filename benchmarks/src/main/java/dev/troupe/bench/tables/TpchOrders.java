@@ -12,18 +12,18 @@ import java.util.SplittableRandom;
 
 /** Generates the tables orders and lineitem together, by the rules of §4.2.3. */
 final class TpchOrders {
-  private static final int MOST_ORDERS_PER_FILE = 625_000;
+  private static final int MAX_ORDERS_PER_FILE = 625_000;
 
   /** So that small tables, too, give work to several tasks. */
-  private static final int LEAST_FILES = 8;
+  private static final int MIN_FILES = 8;
 
   /** Every day of the tables. A date is an index into this list. */
   private static final List<LocalDate> DAYS =
       LocalDate.of(1992, 1, 1).datesUntil(LocalDate.of(1999, 1, 1)).toList();
 
   private static final int TODAY = DAYS.indexOf(LocalDate.of(1995, 6, 17));
-  private static final int MOST_DAYS_TO_SHIP = 121;
-  private static final int MOST_DAYS_ON_THE_WAY = 30;
+  private static final int MAX_DAYS_TO_SHIP = 121;
+  private static final int MAX_DAYS_ON_THE_WAY = 30;
 
   private static final List<Column> ORDERS =
       List.of(
@@ -65,7 +65,7 @@ final class TpchOrders {
   void write(Path folder) throws IOException {
     ParquetFiles.inParts(
         orders,
-        Math.min(MOST_ORDERS_PER_FILE, (orders + LEAST_FILES - 1) / LEAST_FILES),
+        Math.min(MAX_ORDERS_PER_FILE, (orders + MIN_FILES - 1) / MIN_FILES),
         (part, first, end) -> {
           try (RowWriter heads = ParquetFiles.writer(folder.resolve("orders"), part, ORDERS);
               RowWriter items = ParquetFiles.writer(folder.resolve("lineitem"), part, LINE_ITEMS)) {
@@ -80,7 +80,7 @@ final class TpchOrders {
     SplittableRandom random = new SplittableRandom(number);
     // Only the first 8 of every 32 keys are used.
     long key = number / 8 * 32 + number % 8 + 1;
-    int ordered = random.nextInt(DAYS.size() - MOST_DAYS_TO_SHIP - MOST_DAYS_ON_THE_WAY);
+    int ordered = random.nextInt(DAYS.size() - MAX_DAYS_TO_SHIP - MAX_DAYS_ON_THE_WAY);
     int lines = random.nextInt(1, 8);
     int open = 0;
     long total = 0;
@@ -104,7 +104,7 @@ final class TpchOrders {
   private Item item(SplittableRandom random, int ordered) {
     long part = random.nextLong(parts) + 1;
     long step = suppliers / 4 + (part - 1) / suppliers;
-    int shipped = ordered + random.nextInt(MOST_DAYS_TO_SHIP) + 1;
+    int shipped = ordered + random.nextInt(MAX_DAYS_TO_SHIP) + 1;
     return new Item(
         part,
         (part + random.nextInt(4) * step) % suppliers + 1,
@@ -113,7 +113,7 @@ final class TpchOrders {
         random.nextInt(9),
         shipped,
         ordered + random.nextInt(30, 91),
-        shipped + random.nextInt(MOST_DAYS_ON_THE_WAY) + 1,
+        shipped + random.nextInt(MAX_DAYS_ON_THE_WAY) + 1,
         random.nextBoolean());
   }
 

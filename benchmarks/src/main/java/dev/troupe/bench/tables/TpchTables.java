@@ -13,7 +13,7 @@ import java.nio.file.Path;
 public final class TpchTables {
 
   /** With fewer, a query on a sixteenth of them might select no row. */
-  public static final int LEAST_LINE_ITEMS = 20_000;
+  public static final int MIN_LINE_ITEMS = 20_000;
 
   private static final int MEAN_ITEMS_PER_ORDER = 4;
   private static final int ORDERS_PER_CUSTOMER = 10;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TpchTablesTest {
-  private static final int LINE_ITEMS = TpchTables.LEAST_LINE_ITEMS;
+  private static final int LINE_ITEMS = TpchTables.MIN_LINE_ITEMS;
   private static final LocalDate TODAY = LocalDate.of(1995, 6, 17);
 
   @TempDir private static Path folder;

@@ -3,7 +3,7 @@ package dev.troupe.app.audit;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of the audit log's messages, for life. */
+/** The numbers of the audit log's messages, which never change. */
 final class AuditKryo implements KryoModule {
 
   @Override

@@ -23,14 +23,14 @@ import java.util.Optional;
 /** The text of one event: a JSON object in ASCII, which begins with its time. */
 final class AuditLine {
   /** Above any line, even if each of its letters is escaped. */
-  static final int MOST_BYTES = 64 << 10;
+  static final int MAX_BYTES = 64 << 10;
 
   /** The longest path of GFS fits. */
-  private static final int MOST_LETTERS_OF_TEXT = 4_096;
+  private static final int MAX_LETTERS_OF_TEXT = 4_096;
 
-  private static final int MOST_LETTERS = 8_000;
-  private static final int MOST_ITEMS = 200;
-  private static final int MOST_DETAILS = 16;
+  private static final int MAX_LETTERS = 8_000;
+  private static final int MAX_ITEMS = 200;
+  private static final int MAX_DETAILS = 16;
 
   /** Of one width, so that the order of the texts is that of the times. */
   private static final DateTimeFormatter TIME =
@@ -40,8 +40,8 @@ final class AuditLine {
   private static final int TIME_END = START.length() + time(Instant.EPOCH).length();
 
   private final ObjectNode json = Json.MAPPER.createObjectNode();
-  private int letters = MOST_LETTERS;
-  private int items = MOST_ITEMS;
+  private int letters = MAX_LETTERS;
+  private int items = MAX_ITEMS;
   private boolean cut;
 
   private AuditLine(Instant time, String node, String action) {
@@ -79,7 +79,7 @@ final class AuditLine {
     line.json.put("via", line.text(origin.via()));
     line.json.put("from", origin.from().isEmpty() ? null : line.text(origin.from()));
     event.details().entrySet().stream()
-        .limit(MOST_DETAILS)
+        .limit(MAX_DETAILS)
         .forEach(it -> line.json.putIfAbsent(line.text(it.getKey()), line.value(it.getValue())));
     line.json.putIfAbsent(
         AuditEvent.OUTCOME,
@@ -87,7 +87,7 @@ final class AuditLine {
     return line.bytes();
   }
 
-  /** Stands for lines that found no room. */
+  /** Stands for lines that found no space. */
   static byte[] ofLoss(Instant time, String node, long lines) {
     AuditLine line = new AuditLine(time, node, "lines-lost");
     line.json.put("lines", lines);
@@ -109,7 +109,7 @@ final class AuditLine {
 
   /** The way through UTF-8 replaces half a surrogate pair, at which jq would stop. */
   private String text(String text) {
-    int length = Math.min(text.length(), Math.min(letters, MOST_LETTERS_OF_TEXT));
+    int length = Math.min(text.length(), Math.min(letters, MAX_LETTERS_OF_TEXT));
     letters -= length;
     cut |= length < text.length();
     return new String(text.substring(0, length).getBytes(UTF_8), UTF_8);

@@ -85,7 +85,7 @@ public final class AuditReader {
   /** The next lines; none at the end. */
   public List<String> next() throws IOException {
     List<String> lines = new ArrayList<>();
-    for (int bytes = 0; bytes < AuditLine.MOST_BYTES && !next.isEmpty(); ) {
+    for (int bytes = 0; bytes < AuditLine.MAX_BYTES && !next.isEmpty(); ) {
       Series first = next.remove();
       lines.add(first.line);
       bytes += first.line.length();

@@ -4,5 +4,5 @@ package dev.troupe.app.audit;
 public record AuditSettings(int files, long fileBytes) {
 
   /** The longest line fits. */
-  public static final int LEAST_FILE_BYTES = AuditLine.MOST_BYTES;
+  public static final int MIN_FILE_BYTES = AuditLine.MAX_BYTES;
 }

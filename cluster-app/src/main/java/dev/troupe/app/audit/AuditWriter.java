@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The writer of one kind of lines. On a full disk it holds them back until there is room. */
+/** The writer of one kind of lines. On a full disk it holds them back until there is space. */
 final class AuditWriter {
   private static final Logger LOG = LoggerFactory.getLogger(AuditWriter.class);
 
   /** Some 5,000 lines. */
-  static final int MOST_HELD_BYTES = 1 << 20;
+  static final int MAX_HELD_BYTES = 1 << 20;
 
   private final LineFiles files;
   private final String node;
@@ -50,7 +50,7 @@ final class AuditWriter {
   synchronized void write(AuditEvent event) {
     flush();
     byte[] line = AuditLine.of(clock.instant(), node, event);
-    if (lost > 0 || heldBytes + line.length > MOST_HELD_BYTES) {
+    if (lost > 0 || heldBytes + line.length > MAX_HELD_BYTES) {
       lost++;
       return;
     }

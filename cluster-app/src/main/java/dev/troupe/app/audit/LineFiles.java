@@ -158,13 +158,13 @@ final class LineFiles {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file(number))) {
       in.skipNBytes(start);
-      bytes = in.readNBytes(AuditLine.MOST_BYTES);
+      bytes = in.readNBytes(AuditLine.MAX_BYTES);
     } catch (NoSuchFileException pushedOut) {
       return new Piece("", number + 1, 0, true);
     }
     String text = new String(bytes, StandardCharsets.US_ASCII);
     String lines = text.substring(0, text.lastIndexOf('\n') + 1);
-    if (bytes.length < AuditLine.MOST_BYTES) {
+    if (bytes.length < AuditLine.MAX_BYTES) {
       return new Piece(lines, number + 1, 0, !isLast);
     }
     lines = lines.isEmpty() ? text : lines; // damage, which the reader leaves out

@@ -41,13 +41,13 @@ final class SqlCalls implements AutoCloseable {
   /** Files on their way in or out. The node opens no path that a client names. */
   private final Path transfers;
 
-  private final DiskAccount room;
+  private final DiskAccount space;
 
   SqlCalls(NodeContext node, AuroraNode aurora) throws IOException {
     this.aurora = aurora;
     this.transfers = node.settings().data().resolve("aurora-transfers");
     Disk.deleteTree(transfers);
-    this.room = DiskBudget.of(node.system()).forScratch("aurora-transfers", transfers);
+    this.space = DiskBudget.of(node.system()).forScratch("aurora-transfers", transfers);
     boolean open = PortSettings.of(node.system().settings().config()).password().isEmpty();
     this.calls = new LongCalls(node, AuroraNode.ROLE, open, SqlCalls::statusOf);
   }
@@ -167,7 +167,7 @@ final class SqlCalls implements AutoCloseable {
       throw new IllegalArgumentException("wal must be 0 to the body's length");
     }
     try (Transfer transfer = new Transfer(call)) {
-      room.require(2 * call.length()); // The segments need as much again.
+      space.require(2 * call.length()); // The segments need as much again.
       receive(call.body(), call.length() - wal, transfer.file);
       if (wal > 0) {
         receive(call.body(), wal, Path.of(transfer.file + "-wal"));
@@ -185,11 +185,11 @@ final class SqlCalls implements AutoCloseable {
   }
 
   /**
-   * A file keeps a slow client from holding a snapshot. Without room for one, the pages go
+   * A file keeps a slow client from holding a snapshot. Without space for one, the pages go
    * directly.
    */
   private void save(Call call) throws IOException {
-    if (room.recount() <= 0 || !savedThroughFile(call)) {
+    if (space.recount() <= 0 || !savedThroughFile(call)) {
       aurora.export(call::answerWith);
     }
   }
@@ -197,15 +197,15 @@ final class SqlCalls implements AutoCloseable {
   private boolean savedThroughFile(Call call) throws IOException {
     AtomicBoolean fits = new AtomicBoolean(true);
     try (Transfer transfer = new Transfer(call)) {
-      Aurora.Progress withinRoom =
+      Aurora.Progress withinSpace =
           (done, total) -> {
-            if (room.recount() < total - done) {
+            if (space.recount() < total - done) {
               fits.set(false);
-              throw new SqlException(SqlException.Reason.CANCELLED, room.limit());
+              throw new SqlException(SqlException.Reason.CANCELLED, space.limit());
             }
             transfer.moved(done, total);
           };
-      call.await(aurora.client().exportFile(transfer.file, withinRoom));
+      call.await(aurora.client().exportFile(transfer.file, withinSpace));
       call.answerWith(transfer.file);
     } catch (SqlException e) {
       if (fits.get()) {

@@ -28,7 +28,7 @@ public final class SqlClient {
       "SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
           + " AND name NOT GLOB 'sqlite_*' ORDER BY name";
 
-  private static final int MOST_SCRIPT_BYTES = 4 << 20;
+  private static final int MAX_SCRIPT_BYTES = 4 << 20;
   private static final double MEGA = 1e6;
 
   private final ServiceClient service;
@@ -41,8 +41,8 @@ public final class SqlClient {
 
   /** Reads statements, and fails if they are more than one call takes. */
   public static byte[] readScript(InputStream in) throws IOException {
-    byte[] script = in.readNBytes(MOST_SCRIPT_BYTES + 1);
-    if (script.length > MOST_SCRIPT_BYTES) {
+    byte[] script = in.readNBytes(MAX_SCRIPT_BYTES + 1);
+    if (script.length > MAX_SCRIPT_BYTES) {
       throw new IOException(
           "the statements have more than 4 MiB: use psql, or load them with sqlite3 and import its file");
     }

@@ -59,8 +59,8 @@ final class FileCheck {
 
   /** Gzip's checksum does not notice a piece that another sound file has replaced. */
   private static void requireLength(Entry file, int piece, long found) throws IOException {
-    long most = file.chunkSize() > 0 ? file.chunkSize() : file.length();
-    long expected = Math.min(most, file.length() - piece * most);
+    long max = file.chunkSize() > 0 ? file.chunkSize() : file.length();
+    long expected = Math.min(max, file.length() - piece * max);
     if (file.kind() == Entry.Kind.FILE && found != expected) {
       throw new IOException("it has " + found + " bytes in place of " + expected);
     }

@@ -159,7 +159,7 @@ public final class FolderRestore {
     }
     boolean withUsers = services.remove(Service.USERS);
     services.sort(Comparator.comparing(Service::isStore));
-    Optional<UserRestore> access = prepareUsers(cluster, new UserPlan.Wish(withUsers, vouched));
+    Optional<UserRestore> access = prepareUsers(cluster, new UserPlan.Request(withUsers, vouched));
     KnownCluster known = cluster.known().forRestore();
     // The users alone change in one step.
     RestoreRun run =
@@ -242,17 +242,17 @@ public final class FolderRestore {
   }
 
   /** A restore of other services adds no user, but ends the access that was withdrawn. */
-  private Optional<UserRestore> prepareUsers(LiveCluster cluster, UserPlan.Wish wish)
+  private Optional<UserRestore> prepareUsers(LiveCluster cluster, UserPlan.Request request)
       throws IOException {
-    for (String name : wish.vouched()) {
-      if (!wish.adds() || !users.orElseThrow().state().byName().containsKey(name)) {
+    for (String name : request.vouched()) {
+      if (!request.adds() || !users.orElseThrow().state().byName().containsKey(name)) {
         throw CommandFailure.usage("--add-users: this restore has no user " + name);
       }
     }
     if (users.isEmpty()) {
       return Optional.empty();
-    } else if (wish.adds() || cluster.offers(Service.USERS)) {
-      return Optional.of(new UserRestore(users.get(), wish, cluster, outcome, folder::note));
+    } else if (request.adds() || cluster.offers(Service.USERS)) {
+      return Optional.of(new UserRestore(users.get(), request, cluster, outcome, folder::note));
     } else if (users.get().demandsLogin()) {
       outcome.leftOut(
           "users", "`restore --only users` brings the cluster's up to date with the backup");

@@ -185,7 +185,7 @@ public final class FolderSave {
                   .formatted(generations.top())
               : "";
       fail(service, Failures.text(e) + advice);
-      if (ofDisk) { // the new pieces may have taken the room that the other services need
+      if (ofDisk) { // the new pieces may have taken the space that the other services need
         deleteUnusedPieces(service);
       }
     }

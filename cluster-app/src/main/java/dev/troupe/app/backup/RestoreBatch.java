@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** Gathers the commands of a restore into transactions, each of which is executed once. */
 final class RestoreBatch {
   // Of one log entry; well within the limits of a transaction as delivered.
-  private static final int MOST_COMMANDS = 1_000;
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_COMMANDS = 1_000;
+  private static final int MAX_BYTES = 256 << 10;
   private static final int WORD_OVERHEAD = 8;
 
   private final StoreClient store;
@@ -56,20 +56,20 @@ final class RestoreBatch {
     } else if (item.expires()) {
       add(bytes("SET"), item.key(), item.value(), bytes("PXAT"), deadline);
     } else {
-      makeRoom(item.key(), item.value());
+      makeSpace(item.key(), item.value());
       Collections.addAll(pairs, item.key(), item.value());
     }
     added += part.isLast() ? 1 : 0;
   }
 
   private void add(byte[]... command) {
-    makeRoom(command);
+    makeSpace(command);
     commands.add(command);
   }
 
-  private void makeRoom(byte[]... words) {
+  private void makeSpace(byte[]... words) {
     long more = Stream.of(words).mapToLong(word -> WORD_OVERHEAD + word.length).sum();
-    if (commands.size() + pairs.size() / 2 >= MOST_COMMANDS || bytes + more > MOST_BYTES) {
+    if (commands.size() + pairs.size() / 2 >= MAX_COMMANDS || bytes + more > MAX_BYTES) {
       flush();
     }
     bytes += more;

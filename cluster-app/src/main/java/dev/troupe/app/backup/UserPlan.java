@@ -34,10 +34,11 @@ record UserPlan(
    * @param adds false if the users are not among the chosen services, so that access only ends
    * @param vouched the users to add even if they may have been removed
    */
-  record Wish(boolean adds, Set<String> vouched) {}
+  record Request(boolean adds, Set<String> vouched) {}
 
   /** Takes whether all of the cluster's data are younger than a time. */
-  static UserPlan of(LiveUsers live, SavedUsers saved, Wish wish, Predicate<Instant> beganAfter) {
+  static UserPlan of(
+      LiveUsers live, SavedUsers saved, Request request, Predicate<Instant> beganAfter) {
     UserState state = saved.state();
     boolean presumes = false;
     if (!state.withdrawals().complete()
@@ -52,24 +53,25 @@ record UserPlan(
     Map<String, String> leftOut = new TreeMap<>();
     saved.removed().forEach(name -> leftOut.put(name, "a later generation knows of the removal"));
     for (Step step : RestoreRules.decide(live.state(), state)) {
-      Optional<String> obstacle = obstacle(step, live, saved, wish);
+      Optional<String> obstacle = obstacle(step, live, saved, request);
       obstacle.ifPresent(why -> leftOut.put(step.name(), why));
       if (obstacle.isEmpty()
           && step.verdict() != Verdict.KEEP
-          && (wish.adds() || step.live().isPresent())) {
+          && (request.adds() || step.live().isPresent())) {
         changes.add(step);
       }
     }
-    boolean takesUsers = wish.adds() && !changes.isEmpty();
+    boolean takesUsers = request.adds() && !changes.isEmpty();
     Withdrawals known = state.withdrawals();
     return new UserPlan(
         changes,
-        wish.adds() ? leftOut : Map.of(),
+        request.adds() ? leftOut : Map.of(),
         known.withComplete(known.complete() || !takesUsers),
         presumes);
   }
 
-  private static Optional<String> obstacle(Step step, LiveUsers live, SavedUsers saved, Wish wish) {
+  private static Optional<String> obstacle(
+      Step step, LiveUsers live, SavedUsers saved, Request request) {
     if (step.verdict() == Verdict.WITHDRAWN) {
       return Optional.of(
           "was removed, or its secrets were replaced; `troupe users add` makes a new one");
@@ -86,7 +88,7 @@ record UserPlan(
                               + it.id()
                               + " now holds for that user"
                           : ""));
-    } else if (wish.vouched().contains(step.name())) {
+    } else if (request.vouched().contains(step.name())) {
       return Optional.empty();
     }
     String ofCluster =

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 final class UserRestore implements Closeable {
   private final SavedUsers saved;
-  private final UserPlan.Wish wish;
+  private final UserPlan.Request request;
   private final LiveCluster cluster;
   private final BackupListener outcome;
   private final Consumer<String> notes;
@@ -37,13 +37,13 @@ final class UserRestore implements Closeable {
   /** Changes nothing yet. It fails for anybody but an administrator. */
   UserRestore(
       SavedUsers saved,
-      UserPlan.Wish wish,
+      UserPlan.Request request,
       LiveCluster cluster,
       BackupListener outcome,
       Consumer<String> notes)
       throws IOException {
     this.saved = saved;
-    this.wish = wish;
+    this.request = request;
     this.cluster = cluster;
     this.outcome = outcome;
     this.notes = notes;
@@ -53,7 +53,7 @@ final class UserRestore implements Closeable {
         !cluster.offers(BackupFolder.Service.USERS)
             && live.state().withdrawals().entries().isEmpty();
     UserPlan plan = plan(live);
-    if (wish.adds() && saved.demandsLogin() && neverHadUsers && plan.changes().isEmpty()) {
+    if (request.adds() && saved.demandsLogin() && neverHadUsers && plan.changes().isEmpty()) {
       plan.leftOut().forEach((name, why) -> notes.accept("user " + name + ": " + why));
       throw new CommandFailure(
           ExitCode.FAILED,
@@ -62,7 +62,7 @@ final class UserRestore implements Closeable {
   }
 
   private UserPlan plan(LiveUsers live) {
-    return UserPlan.of(live, saved, wish, cluster::beganAfter);
+    return UserPlan.of(live, saved, request, cluster::beganAfter);
   }
 
   void begin() throws IOException {

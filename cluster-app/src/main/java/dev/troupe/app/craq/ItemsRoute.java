@@ -43,7 +43,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> admits)
     implements NodeService.Route {
   /** So that a restore's writes of one page are answered within the HTTP port's time limit. */
-  private static final int MOST_ITEMS = 1000;
+  private static final int MAX_ITEMS = 1000;
 
   private static final int MOST_BYTES = 4 << 20;
   private static final int READ_MILLIS = 4000;
@@ -90,9 +90,9 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
   }
 
   private static HttpResponse response(Page page) {
-    boolean cut = page.entries().size() > MOST_ITEMS;
-    List<Entry> entries = cut ? page.entries().subList(0, MOST_ITEMS) : page.entries();
-    Optional<Key> next = cut ? Optional.of(entries.get(MOST_ITEMS - 1).key()) : page.next();
+    boolean cut = page.entries().size() > MAX_ITEMS;
+    List<Entry> entries = cut ? page.entries().subList(0, MAX_ITEMS) : page.entries();
+    Optional<Key> next = cut ? Optional.of(entries.get(MAX_ITEMS - 1).key()) : page.next();
     int bytes = Integer.BYTES;
     for (Entry entry : entries) {
       bytes += BESIDE_KEY_AND_VALUE + entry.key().bytes().length + entry.item().value().length;

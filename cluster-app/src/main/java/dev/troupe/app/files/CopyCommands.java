@@ -37,8 +37,8 @@ public final class CopyCommands {
 
     void copy(RemoteFiles files, boolean put, List<String> sources, String target)
         throws IOException {
-      if (options.parallel < 1 || options.parallel > CopyOptions.MOST_PARALLEL) {
-        throw CommandFailure.usage("--parallel must be 1 to " + CopyOptions.MOST_PARALLEL);
+      if (options.parallel < 1 || options.parallel > CopyOptions.MAX_PARALLEL) {
+        throw CommandFailure.usage("--parallel must be 1 to " + CopyOptions.MAX_PARALLEL);
       } else if (options.targetIsCopy && sources.size() > 1) {
         throw CommandFailure.usage(
             "-T takes one source; leave it out to copy several into a folder");

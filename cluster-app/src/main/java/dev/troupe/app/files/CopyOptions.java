@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code put} and {@code get}. */
 public final class CopyOptions {
-  static final int MOST_PARALLEL = 16;
+  static final int MAX_PARALLEL = 16;
 
   @Option(
       names = {"-f", "--force"},
@@ -30,6 +30,6 @@ public final class CopyOptions {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Most files to copy at once, 1 to " + MOST_PARALLEL + " (default: ${DEFAULT-VALUE}).")
+          "Most files to copy at once, 1 to " + MAX_PARALLEL + " (default: ${DEFAULT-VALUE}).")
   int parallel = 8;
 }

@@ -27,7 +27,7 @@ public final class NameCommands {
   @Command(name = "ls", description = "Lists folders and files.")
   public static final class Ls extends FileCommand {
     /** A longer listing is printed as it comes, so it need not show one moment. */
-    private static final int MOST_HELD = 20_000;
+    private static final int MAX_HELD = 20_000;
 
     private static final class TooMany extends RuntimeException {
       private static final long serialVersionUID = 1;
@@ -69,7 +69,7 @@ public final class NameCommands {
       visit(
           files,
           entry -> {
-            if (held.size() == MOST_HELD) {
+            if (held.size() == MAX_HELD) {
               throw new TooMany();
             }
             held.add(entry);

@@ -21,13 +21,13 @@ public interface RemoteFiles extends AutoCloseable {
   }
 
   /** Reads names, and changes nothing. */
-  interface Look<T> {
+  interface Check<T> {
     T run() throws IOException;
   }
 
   /** Repeats a look at these paths and patterns until no job has changed a table meanwhile. */
-  default <T> T atOneMoment(List<String> patterns, Look<T> look) throws IOException {
-    return look.run();
+  default <T> T atOneMoment(List<String> patterns, Check<T> check) throws IOException {
+    return check.run();
   }
 
   /** The path that the user means by a word of the command line. */

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class FsSocket implements FsReads, AutoCloseable {
 
   /** These two keep large folders and files out of the node's heap. */
-  static final int MOST_ENTRIES = 1_000;
+  static final int MAX_ENTRIES = 1_000;
 
   static final int SMALL_FILE = 256 << 10;
 
@@ -47,7 +47,7 @@ final class FsSocket implements FsReads, AutoCloseable {
   /** The other nodes may be stopping too, and then nobody answers. */
   private static final Duration UNMOUNT_LIMIT = Duration.ofSeconds(1);
 
-  private static final int MOST_CONNECTIONS = 4;
+  private static final int MAX_CONNECTIONS = 4;
 
   private interface Reading<T> {
     T from(Entries entries, Path path) throws IOException;
@@ -68,7 +68,7 @@ final class FsSocket implements FsReads, AutoCloseable {
     this.socket =
         NodeSocket.open(
             path(node.data(), node.name(), node.httpPort()),
-            MOST_CONNECTIONS,
+            MAX_CONNECTIONS,
             FsReads.class,
             call ->
                 isClosed.getAsBoolean()
@@ -76,14 +76,14 @@ final class FsSocket implements FsReads, AutoCloseable {
                     : (CompletionStage<?>) call.on(this));
   }
 
-  /** The least cache, as it lives for moments; and no call outlasts its command's patience. */
+  /** The least cache, as it lives for moments; and no call outlasts its command's timeout. */
   static FrangipaniSettings settings(Config config) {
     Map<String, Object> own =
         Map.of(
             "cache",
             "8 MiB",
             "max-locks",
-            MOST_ENTRIES * 2,
+            MAX_ENTRIES * 2,
             "time-limit",
             SocketClient.LIMITS.answer());
     return FrangipaniSettings.of(
@@ -122,7 +122,7 @@ final class FsSocket implements FsReads, AutoCloseable {
   }
 
   private static boolean isLargeFolder(BasicFileAttributes file) {
-    return file.isDirectory() && file.size() > MOST_ENTRIES;
+    return file.isDirectory() && file.size() > MAX_ENTRIES;
   }
 
   @Override

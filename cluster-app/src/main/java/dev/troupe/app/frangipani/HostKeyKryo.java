@@ -3,7 +3,7 @@ package dev.troupe.app.frangipani;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of the {@link HostKeyKeeper}'s messages and its event, for life. */
+/** The numbers of the {@link HostKeyKeeper}'s messages and its event, which never change. */
 final class HostKeyKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -38,7 +38,7 @@ public final class HostKeyRoutes implements AutoCloseable {
   /** The field that says that the cluster is younger than the backup. */
   public static final String NEW_CLUSTER = "newCluster";
 
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final LongCalls calls;
   private final Executor blocking;
@@ -57,7 +57,7 @@ public final class HostKeyRoutes implements AutoCloseable {
   }
 
   private void save(Call call) throws IOException {
-    var unused = call.body().readNBytes(MOST_BYTES);
+    var unused = call.body().readNBytes(MAX_BYTES);
     answer(
         call,
         () ->
@@ -68,7 +68,7 @@ public final class HostKeyRoutes implements AutoCloseable {
   }
 
   private void restore(Call call) throws IOException {
-    JsonNode keys = Json.MAPPER.readTree(call.body().readNBytes(MOST_BYTES));
+    JsonNode keys = Json.MAPPER.readTree(call.body().readNBytes(MAX_BYTES));
     answer(call, () -> take(keys));
   }
 

@@ -33,7 +33,7 @@ public final class MountLosses implements MountPoint.Losses {
   /** Takes the records while the disk is full. */
   private static final Path MEMORY = Path.of("/dev/shm");
 
-  private static final int MOST_LINES = 50;
+  private static final int MAX_LINES = 50;
 
   /** The ending of a record's name. */
   public enum Mark {
@@ -181,10 +181,10 @@ public final class MountLosses implements MountPoint.Losses {
       text.append("\nlost ").append(TextTable.visible(loss.summary()));
       text.append(SavedLoss.isSettled(loss.folder()) ? "; that folder is gone" : "");
       loss.paths().stream()
-          .limit(MOST_LINES)
+          .limit(MAX_LINES)
           .forEach(path -> text.append("\n  ").append(TextTable.visible(path.text())));
-      if (loss.paths().size() > MOST_LINES) {
-        text.append("\n  and ").append(loss.paths().size() - MOST_LINES).append(" more");
+      if (loss.paths().size() > MAX_LINES) {
+        text.append("\n  and ").append(loss.paths().size() - MAX_LINES).append(" more");
       }
     }
     return text.toString();

@@ -28,10 +28,10 @@ import org.apache.pekko.util.ByteString;
 public final class Gateway implements AutoCloseable {
 
   /** Three commands at full speed, and the reserve. Further ones wait, or go to another node. */
-  private static final int MOST_CALLS = 32;
+  private static final int MAX_CALLS = 32;
 
   /** A job's description, or a merge with the longest paths that the master takes. */
-  private static final int MOST_BYTES = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
 
   /** Carries out one call, and answers it. It may block. */
   @FunctionalInterface
@@ -63,7 +63,7 @@ public final class Gateway implements AutoCloseable {
             role,
             true,
             failure -> failure instanceof Busy ? 503 : 500,
-            MOST_CALLS);
+            MAX_CALLS);
   }
 
   /** Adds a call whose result is one value. */
@@ -85,12 +85,12 @@ public final class Gateway implements AutoCloseable {
         call.user()
             .orElseThrow(
                 () -> new IllegalArgumentException("this needs a user, and the cluster has none"));
-    ByteString body = ByteString.fromArrayUnsafe(call.body().readNBytes(MOST_BYTES + 1));
+    ByteString body = ByteString.fromArrayUnsafe(call.body().readNBytes(MAX_BYTES + 1));
     if (Users.get(system).gate().isClosed("gfs")) { // jobs use its files, too
       throw new IOException(RestoreGate.WHY);
     }
     int end = body.indexOf((byte) '\n', 0);
-    if (body.size() > MOST_BYTES || end < 0) {
+    if (body.size() > MAX_BYTES || end < 0) {
       throw new IllegalArgumentException("a call is a line of JSON and its bytes, of up to 8 MiB");
     }
     try {
@@ -148,10 +148,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** A number from 0 to the limit. */
-    public int count(int position, int most) {
+    public int count(int position, int max) {
       long count = number(position);
-      if (count < 0 || count > most) {
-        throw new IllegalArgumentException("a call takes 0 to " + most + " here, not " + count);
+      if (count < 0 || count > max) {
+        throw new IllegalArgumentException("a call takes 0 to " + max + " here, not " + count);
       }
       return (int) count;
     }

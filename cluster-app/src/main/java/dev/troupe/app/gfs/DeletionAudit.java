@@ -41,10 +41,10 @@ record DeletionAudit(Audit audit, Origin by, Gfs files) {
     if (event.isEmpty()) {
       return change.get();
     }
-    CompletableFuture<Boolean> look = isFolder(path).toCompletableFuture();
+    CompletableFuture<Boolean> check = isFolder(path).toCompletableFuture();
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CompletableFuture<?> result =
-        look.thenCompose(
+        check.thenCompose(
             isFolder -> {
               CompletableFuture<?> deletion =
                   (isFolder ? recorded(change, event.get()) : change.get()).toCompletableFuture();

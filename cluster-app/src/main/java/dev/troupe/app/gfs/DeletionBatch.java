@@ -9,17 +9,17 @@ import org.apache.pekko.Done;
 public record DeletionBatch(GfsConnection connection, GfsGlob glob, boolean forGood) {
 
   /** Fewer are not worth a data connection. */
-  private static final int LEAST = 32;
+  private static final int MIN = 32;
 
-  private static final int MOST = 256;
+  private static final int MAX = 256;
 
   /**
    * Deletes the first of these paths, and returns how many. It stops before a folder, which may
    * hold the paths behind it.
    */
   public int deleteFirst(List<String> paths) {
-    List<String> files = paths.stream().limit(MOST).takeWhile(glob::isMatchedFile).toList();
-    if (files.size() < LEAST) {
+    List<String> files = paths.stream().limit(MAX).takeWhile(glob::isMatchedFile).toList();
+    if (files.size() < MIN) {
       return 0;
     }
     connection.useLane();

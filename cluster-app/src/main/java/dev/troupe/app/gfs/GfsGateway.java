@@ -185,7 +185,7 @@ final class GfsGateway implements AutoCloseable {
     ByteString rest = in.bytes();
     List<ByteString> records = new ArrayList<>();
     int[] lengths = in.get(1, int[].class);
-    if (lengths.length > RecordBatches.MOST_RECORDS) {
+    if (lengths.length > RecordBatches.MAX_RECORDS) {
       throw new IllegalArgumentException("a call has too many records");
     }
     for (int length : lengths) {

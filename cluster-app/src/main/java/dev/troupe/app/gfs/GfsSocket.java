@@ -30,7 +30,7 @@ final class GfsSocket {
   static final int SMALL_FILE = 256 << 10;
 
   /** A copy has one for each of its threads. */
-  private static final int MOST_CONNECTIONS = 24;
+  private static final int MAX_CONNECTIONS = 24;
 
   /** A draft that is written twice is collected like any that was given up. */
   private static final Set<String> REPEATABLE =
@@ -58,7 +58,7 @@ final class GfsSocket {
   static NodeSocket open(NodeSettings node, GfsNode gfs, Audit audit, BooleanSupplier isClosed) {
     return NodeSocket.open(
         path(node.data(), node.name(), node.httpPort()),
-        MOST_CONNECTIONS,
+        MAX_CONNECTIONS,
         Gfs.class,
         call ->
             isClosed.getAsBoolean()

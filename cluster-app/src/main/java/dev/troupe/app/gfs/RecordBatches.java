@@ -17,7 +17,7 @@ import org.apache.pekko.util.ByteString;
 /** Sends the records that wait together, one call at a time, so they keep their order. */
 final class RecordBatches {
 
-  static final int MOST_RECORDS = 1_000;
+  static final int MAX_RECORDS = 1_000;
 
   private record Waiting(String path, ByteString record, CompletableFuture<Done> appended) {}
 
@@ -52,7 +52,7 @@ final class RecordBatches {
     ByteString bytes = ByteString.emptyByteString();
     while (!waiting.isEmpty()
         && waiting.element().path().equals(path)
-        && batch.size() < MOST_RECORDS
+        && batch.size() < MAX_RECORDS
         && bytes.size() < GfsLimits.PIECE) {
       bytes = bytes.concat(waiting.element().record());
       batch.add(waiting.remove());

@@ -55,7 +55,7 @@ public final class RecordSource {
 
   private static Source<ByteString, ?> lines(Source<ByteString, ?> bytes, String file) {
     return bytes
-        .via(Framing.delimiter(NEWLINE, RecordFormat.MOST - 1, FramingTruncation.ALLOW))
+        .via(Framing.delimiter(NEWLINE, RecordFormat.MAX - 1, FramingTruncation.ALLOW))
         .mapError(FramingException.class, tooLong -> tooLarge(file, "has a line that"))
         .map(line -> line.concat(NEWLINE));
   }
@@ -64,7 +64,7 @@ public final class RecordSource {
     return bytes.fold(
         ByteString.emptyByteString(),
         (record, more) -> {
-          if (record.size() + more.size() > RecordFormat.MOST) {
+          if (record.size() + more.size() > RecordFormat.MAX) {
             throw tooLarge(file, "");
           }
           return record.concat(more);
@@ -76,6 +76,6 @@ public final class RecordSource {
     return new GfsException(
         Refusal.BAD_REQUEST,
         file,
-        String.format(Locale.ROOT, text, what, RecordFormat.MOST).strip());
+        String.format(Locale.ROOT, text, what, RecordFormat.MAX).strip());
   }
 }

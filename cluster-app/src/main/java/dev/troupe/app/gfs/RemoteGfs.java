@@ -102,10 +102,10 @@ final class RemoteGfs implements Gfs {
   }
 
   @Override
-  public CompletionStage<List<FileStatus>> list(String path, String after, int most) {
+  public CompletionStage<List<FileStatus>> list(String path, String after, int max) {
     return inPages(
         new ArrayList<>(),
-        most,
+        max,
         FileStatus.class,
         (found, count) ->
             client.call(
@@ -126,18 +126,18 @@ final class RemoteGfs implements Gfs {
 
   private static <T> CompletionStage<List<T>> inPages(
       List<T> found,
-      int most,
+      int max,
       Class<T> type,
       BiFunction<List<T>, Integer, CompletionStage<Reply>> next) {
-    int count = Math.min(most - found.size(), GfsGateway.PAGE);
+    int count = Math.min(max - found.size(), GfsGateway.PAGE);
     return next.apply(found, count)
         .thenCompose(
             reply -> {
               List<T> page = reply.asListOf(type);
               found.addAll(page);
-              return page.size() < count || found.size() == most
+              return page.size() < count || found.size() == max
                   ? CompletableFuture.completedFuture(found)
-                  : inPages(found, most, type, next);
+                  : inPages(found, max, type, next);
             });
   }
 

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
  */
 public record UploadBatches(GfsConnection connection, WriteOptions options, Progress progress) {
 
-  private static final int MOST_STEPS = 32;
-  private static final long MOST_BYTES = 1 << 20;
+  private static final int MAX_STEPS = 32;
+  private static final long MAX_BYTES = 1 << 20;
 
   /** A step under way, and what finishes it once its batch is written. */
   private record Begun(CompletionStage<?> written, Supplier<CompletionStage<FileStatus>> finish) {}
@@ -33,23 +33,23 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
    * Returns the new files and folders in the order of the steps. One thread takes them one by one.
    */
   public List<FileStatus> run(List<Step> steps, Parallel parallel) throws IOException {
-    boolean many = steps.size() > MOST_STEPS;
-    if (many || Upload.size(steps) > MOST_BYTES) {
+    boolean many = steps.size() > MAX_STEPS;
+    if (many || Upload.size(steps) > MAX_BYTES) {
       connection.useLane();
     }
-    List<List<Step>> batches = cut(steps, many && parallel.threads() > 1 ? MOST_STEPS : 1);
+    List<List<Step>> batches = cut(steps, many && parallel.threads() > 1 ? MAX_STEPS : 1);
     return parallel.map(batches, Upload::size, batch -> write(batch, steps.size())).stream()
         .flatMap(List::stream)
         .toList();
   }
 
-  static List<List<Step>> cut(List<Step> steps, int mostSteps) throws IOException {
+  static List<List<Step>> cut(List<Step> steps, int maxSteps) throws IOException {
     List<List<Step>> batches = new ArrayList<>();
     List<Step> batch = List.of();
     long bytes = 0;
     for (Step step : steps) {
-      long size = step.folder() || isSmall(step) ? Upload.size(List.of(step)) : MOST_BYTES;
-      if (batch.isEmpty() || batch.size() == mostSteps || bytes + size >= MOST_BYTES) {
+      long size = step.folder() || isSmall(step) ? Upload.size(List.of(step)) : MAX_BYTES;
+      if (batch.isEmpty() || batch.size() == maxSteps || bytes + size >= MAX_BYTES) {
         batch = new ArrayList<>();
         batches.add(batch);
         bytes = 0;

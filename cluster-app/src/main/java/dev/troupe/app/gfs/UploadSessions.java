@@ -30,13 +30,13 @@ final class UploadSessions {
   static final Duration IDLE = Duration.ofSeconds(90);
 
   /** Each holds about four pieces. One user gets 16. */
-  private static final int MOST = 24;
+  private static final int MAX = 24;
 
   /** So that its command learns why a write has failed between two pieces. */
   private static final Duration KEEP_FAILURE = Duration.ofSeconds(30);
 
   /** Of one user. */
-  private static final int MOST_FAILED = 256;
+  private static final int MAX_FAILED = 256;
 
   private record Session(
       String user,
@@ -44,7 +44,7 @@ final class UploadSessions {
       CompletableFuture<FileStatus> file) {}
 
   private final ActorSystem<?> system;
-  private final Shares turns = new Shares(MOST, "uploads that a node takes at once");
+  private final Shares turns = new Shares(MAX, "uploads that a node takes at once");
   private final SecureRandom random = new SecureRandom();
   private final Map<Long, Session> sessions = new ConcurrentHashMap<>();
 
@@ -54,8 +54,7 @@ final class UploadSessions {
 
   /** Returns the session's number. */
   CompletionStage<Long> begin(Login user, Sink<ByteString, CompletionStage<FileStatus>> file) {
-    if (sessions.values().stream().filter(it -> it.user().equals(user.id())).count()
-        > MOST_FAILED) {
+    if (sessions.values().stream().filter(it -> it.user().equals(user.id())).count() > MAX_FAILED) {
       throw new Gateway.Busy("too many uploads of " + user.name() + " have just failed");
     }
     Shares.Holding turn = turns.open();

@@ -111,7 +111,7 @@ record DirectJobCalls(Supplier<MapReduceClient> jobs, JobFiles files, Path folde
       Path piece = Files.createTempFile(folder, "piece-", "");
       try {
         files.fetch(job, split, head, piece, bytes -> {}).toCompletableFuture().get();
-        return Files.size(piece) > MOST_BYTES
+        return Files.size(piece) > MAX_BYTES
             ? CompletableFuture.failedFuture(new IOException("too large for one answer: " + split))
             : CompletableFuture.completedFuture(Files.readAllBytes(piece));
       } finally {

@@ -17,7 +17,7 @@ import org.apache.pekko.Done;
 interface JobCalls extends RegistryCalls {
 
   /** Of a file or a piece of one. More goes over the data lane, which streams it. */
-  int MOST_BYTES = 4 << 20;
+  int MAX_BYTES = 4 << 20;
 
   CompletionStage<List<InputFile>> inputs(List<String> paths);
 
@@ -25,7 +25,7 @@ interface JobCalls extends RegistryCalls {
 
   CompletionStage<byte[]> head(JobSpec job, Split split);
 
-  /** Fails beyond {@link #MOST_BYTES}. */
+  /** Fails beyond {@link #MAX_BYTES}. */
   CompletionStage<byte[]> fetch(JobSpec job, Split split, byte[] head);
 
   CompletionStage<byte[]> head(String path, int bytes);

@@ -252,11 +252,11 @@ public final class JobClient implements AutoCloseable {
   }
 
   /** See {@link TaskLogs#read}. */
-  public byte[] readLog(TaskLog log, long offset, int most) {
+  public byte[] readLog(TaskLog log, long offset, int max) {
     return GfsConnection.await(
         remote.isPresent()
-            ? remote.get().jobs().readLog(log, offset, most)
-            : connection().logs().read(log, offset, most));
+            ? remote.get().jobs().readLog(log, offset, max)
+            : connection().logs().read(log, offset, max));
   }
 
   /** A node of this machine whose page shows jobs, if there is one. */

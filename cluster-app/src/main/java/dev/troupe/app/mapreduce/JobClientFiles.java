@@ -48,7 +48,7 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<byte[]> head(String path, int bytes) {
-    return bytes <= JobCalls.MOST_BYTES
+    return bytes <= JobCalls.MAX_BYTES
         ? client.calls().head(path, bytes)
         : lane().head(path, bytes);
   }
@@ -73,16 +73,16 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<Done> fetch(String path, Path to) {
-    return head(path, JobCalls.MOST_BYTES)
+    return head(path, JobCalls.MAX_BYTES)
         .thenCompose(
             bytes ->
-                bytes.length < JobCalls.MOST_BYTES ? written(to, bytes) : lane().fetch(path, to));
+                bytes.length < JobCalls.MAX_BYTES ? written(to, bytes) : lane().fetch(path, to));
   }
 
   @Override
   public CompletionStage<Done> save(Path from, String path, LongConsumer progress) {
     try {
-      if (Files.isRegularFile(from) && Files.size(from) <= JobCalls.MOST_BYTES) {
+      if (Files.isRegularFile(from) && Files.size(from) <= JobCalls.MAX_BYTES) {
         return client.calls().write(path, Files.readAllBytes(from));
       }
     } catch (IOException e) {
@@ -143,6 +143,6 @@ record JobClientFiles(JobClient client) implements JobFiles {
 
   @Override
   public CompletionStage<byte[]> read(Split bytes) {
-    return bytes.length() <= JobCalls.MOST_BYTES ? client.calls().read(bytes) : lane().read(bytes);
+    return bytes.length() <= JobCalls.MAX_BYTES ? client.calls().read(bytes) : lane().read(bytes);
   }
 }

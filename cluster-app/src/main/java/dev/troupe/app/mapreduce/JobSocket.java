@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 final class JobSocket {
 
   /** A command that follows its job has two. */
-  static final int MOST_CONNECTIONS = 8;
+  static final int MAX_CONNECTIONS = 8;
 
   private JobSocket() {}
 
@@ -35,7 +35,7 @@ final class JobSocket {
     JobCalls calls = new DirectJobCalls(jobs, files, path.getParent());
     return NodeSocket.open(
         path,
-        MOST_CONNECTIONS,
+        MAX_CONNECTIONS,
         JobCalls.class,
         call ->
             switch (call.method().getName()) {

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /** The data of the page's tab Jobs. */
 public final class JobsPanel {
 
-  private static final int MOST_JOBS = 200;
+  private static final int MAX_JOBS = 200;
 
   private final MapReduceNode node;
 
@@ -88,7 +88,7 @@ public final class JobsPanel {
     List<JobEntry> jobs = JobEntry.all(listed);
     ObjectNode json = Json.MAPPER.createObjectNode().put("total", jobs.size());
     ArrayNode shown = json.putArray("jobs");
-    jobs.stream().limit(MOST_JOBS).forEach(job -> shown.add(JobJson.of(job)));
+    jobs.stream().limit(MAX_JOBS).forEach(job -> shown.add(JobJson.of(job)));
     return json;
   }
 

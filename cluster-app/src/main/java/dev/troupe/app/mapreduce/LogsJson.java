@@ -15,9 +15,9 @@ import java.util.concurrent.CompletionStage;
 /** What tasks have printed, for the page: a job's logs by name, or the ends of one task's. */
 final class LogsJson {
 
-  private static final int MOST_NAMED = 100;
-  private static final int MOST_READ = 8;
-  private static final int MOST_BYTES = 32 << 10;
+  private static final int MAX_NAMED = 100;
+  private static final int MAX_READ = 8;
+  private static final int MAX_BYTES = 32 << 10;
 
   private LogsJson() {}
 
@@ -38,13 +38,13 @@ final class LogsJson {
     // Of one task the latest attempts matter most.
     List<TaskLog> shown =
         withText
-            ? all.subList(Math.max(0, all.size() - MOST_READ), all.size())
-            : all.subList(0, Math.min(MOST_NAMED, all.size()));
+            ? all.subList(Math.max(0, all.size() - MAX_READ), all.size())
+            : all.subList(0, Math.min(MAX_NAMED, all.size()));
     ObjectNode json =
         Json.MAPPER
             .createObjectNode()
             .put("omitted", listing.omitted() + all.size() - shown.size())
-            .put("mostBytes", MOST_BYTES);
+            .put("mostBytes", MAX_BYTES);
     listing.silentNodes().forEach(json.putArray("silent")::add);
     ArrayNode entries = json.putArray("logs");
     CompletionStage<ObjectNode> whole = CompletableFuture.completedFuture(json);
@@ -58,7 +58,7 @@ final class LogsJson {
               .put("node", log.node())
               .put("bytes", log.bytes());
       if (withText) {
-        CompletionStage<String> tail = logs.tail(log, MOST_BYTES).exceptionally(silent -> null);
+        CompletionStage<String> tail = logs.tail(log, MAX_BYTES).exceptionally(silent -> null);
         whole =
             whole.thenCombine(
                 tail,

@@ -96,8 +96,8 @@ final class RemoteJobs implements RegistryCalls {
         .thenApply(reply -> reply.as(TaskLogs.Listing.class));
   }
 
-  CompletionStage<byte[]> readLog(TaskLog log, long offset, int most) {
-    return call("read-log", log, offset, most).thenApply(reply -> reply.bytes().toArray());
+  CompletionStage<byte[]> readLog(TaskLog log, long offset, int max) {
+    return call("read-log", log, offset, max).thenApply(reply -> reply.bytes().toArray());
   }
 
   /** A command waits for a cluster that is away, but not for a login that is refused. */

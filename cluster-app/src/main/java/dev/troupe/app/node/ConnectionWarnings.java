@@ -11,7 +11,7 @@ import java.util.Map;
 public final class ConnectionWarnings extends Filter<ILoggingEvent> {
   private static final String LOGGER = "org.apache.pekko.stream.Materializer";
   private static final long PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();
-  private static final int MOST = 1000;
+  private static final int MAX = 1000;
 
   /** By text, when it was last written. */
   private final Map<String, Long> written = new HashMap<>();
@@ -29,7 +29,7 @@ public final class ConnectionWarnings extends Filter<ILoggingEvent> {
       return false;
     }
     written.values().removeIf(at -> Math.abs(millis - at) >= PAUSE_MILLIS);
-    return written.size() < MOST
+    return written.size() < MAX
         ? written.putIfAbsent(text, millis) != null
         : written.containsKey(text);
   }

@@ -95,7 +95,7 @@ public final class NodeSystem {
     SettingsReader in = new SettingsReader(config);
     return new AuditSettings(
         in.integer("audit.files", 2, 1_000),
-        in.bytes("audit.file-size", AuditSettings.LEAST_FILE_BYTES));
+        in.bytes("audit.file-size", AuditSettings.MIN_FILE_BYTES));
   }
 
   /** The ActorSystem, for tests and for services. */

@@ -6,7 +6,7 @@ import dev.troupe.app.node.membership.NonVoterList;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of what nodes tell each other about the cluster, for life. */
+/** The numbers of what nodes tell each other about the cluster, which never change. */
 final class StatusKryo implements KryoModule {
   @Override
   public int firstId() {

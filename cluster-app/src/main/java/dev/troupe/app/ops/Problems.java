@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** Says what is wrong with a cluster, what that means and what to do, for status and the page. */
 public final class Problems {
-  private static final int MOST_NAMES = 10;
+  private static final int MAX_NAMES = 10;
 
   private final ClusterView view;
   private final JsonNode store;
@@ -170,9 +170,9 @@ public final class Problems {
   }
 
   private static String list(Collection<String> names) {
-    String first = String.join(", ", names.stream().limit(MOST_NAMES).toList());
-    return names.size() > MOST_NAMES
-        ? first + " and " + (names.size() - MOST_NAMES) + " more"
+    String first = String.join(", ", names.stream().limit(MAX_NAMES).toList());
+    return names.size() > MAX_NAMES
+        ? first + " and " + (names.size() - MAX_NAMES) + " more"
         : first;
   }
 }

@@ -38,14 +38,14 @@ public final class FileContents implements AutoCloseable {
   private static final Duration TABLE_LIMIT = Duration.ofSeconds(30);
 
   /** Each stream reads a few MiB ahead, into the node's heap. */
-  private static final int MOST_STREAMS = 4;
+  private static final int MAX_STREAMS = 4;
 
   private static final Duration STALL_LIMIT = Duration.ofSeconds(60);
-  private static final String BUSY = MOST_STREAMS + " downloads run already; try again soon";
+  private static final String BUSY = MAX_STREAMS + " downloads run already; try again soon";
 
   private final ActorSystem<?> system;
   private final TableReaders tables = new TableReaders(TABLE_LIMIT);
-  private final Semaphore streams = new Semaphore(MOST_STREAMS);
+  private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
   /** For one node. */
   public FileContents(ActorSystem<?> system) {

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  */
 public record FirstRows(TableHead head, int unreadFiles) {
   /** The most rows that a command shows. */
-  public static final int MOST = 10_000;
+  public static final int MAX = 10_000;
 
   private static final Pattern TOO_WIDE = Pattern.compile("(?s)^(.{60}).+");
 
@@ -50,7 +50,7 @@ public record FirstRows(TableHead head, int unreadFiles) {
 
   /** Likewise from at most so many files. */
   static FirstRows read(
-      LogSource source, String path, Map<String, String> parameters, int rows, int mostFiles)
+      LogSource source, String path, Map<String, String> parameters, int rows, int maxFiles)
       throws IOException {
     ParameterCheck.checkNames(Convert.class, parameters);
     LoggedInput input = await(LoggedInput.listed(source, List.of(path), parameters));
@@ -61,7 +61,7 @@ public record FirstRows(TableHead head, int unreadFiles) {
     }
     List<FileTree.Entry> files = input.listing().files();
     int read = 0;
-    while (read < Math.min(mostFiles, files.size()) && head.rows().size() < rows) {
+    while (read < Math.min(maxFiles, files.size()) && head.rows().size() < rows) {
       FileTree.Entry file = files.get(read++);
       if (file.kind() == FileTree.Kind.RECORDS) {
         throw new InvalidJobException(file.path() + " has records; `gfs cat` prints it");

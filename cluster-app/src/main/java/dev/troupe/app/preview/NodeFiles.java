@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 /** GFS as a {@link ReaderMain} sees it: through its node, and in the calling thread. */
 final class NodeFiles implements FileTree, LogSource {
   /** One look at the page must not keep the master busy. */
-  private static final int MOST_ENTRIES = 200_000;
+  private static final int MAX_ENTRIES = 200_000;
 
   private final Frames.Writer<Request> requests;
   private final Frames.Reader<Answer> answers;
@@ -38,9 +38,9 @@ final class NodeFiles implements FileTree, LogSource {
     entries += answer.entries().size();
     if (!answer.refusal().isEmpty()) {
       throw new InvalidJobException(answer.refusal());
-    } else if (entries > MOST_ENTRIES) {
+    } else if (entries > MAX_ENTRIES) {
       throw new InvalidJobException(
-          "it has more than " + MOST_ENTRIES + " files; open one of them, or use troupe gfs head");
+          "it has more than " + MAX_ENTRIES + " files; open one of them, or use troupe gfs head");
     }
     return answer;
   }

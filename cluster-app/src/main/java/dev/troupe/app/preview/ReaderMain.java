@@ -29,7 +29,7 @@ final class ReaderMain {
   private static final int ROWS = 20;
   private static final int VERSIONS = 20;
   private static final int FILES = 100;
-  private static final int MOST_COLUMNS = 200;
+  private static final int MAX_COLUMNS = 200;
   private static final int LONGEST_CELL = 200;
   private static final int LETTERS_OF_A_ROW = 10_000;
   private static final int LONGEST_FAILURE = 2_000;
@@ -63,7 +63,7 @@ final class ReaderMain {
     String path = order.version().isEmpty() ? order.path() : order.path() + "@v" + order.version();
     FirstRows first = FirstRows.read(files, path, parameters, ROWS + 1, FILES);
     TableHead head = first.head();
-    List<Column> columns = head.columns().stream().limit(MOST_COLUMNS).toList();
+    List<Column> columns = head.columns().stream().limit(MAX_COLUMNS).toList();
     int width = Math.min(LONGEST_CELL, LETTERS_OF_A_ROW / Math.max(1, columns.size()));
     Map<String, Object> json = new HashMap<>();
     json.put(
@@ -106,9 +106,9 @@ final class ReaderMain {
     return value == null ? null : cut(PlainText.of(value), width);
   }
 
-  private static String cut(String text, int most) {
-    return text.codePointCount(0, text.length()) <= most
+  private static String cut(String text, int max) {
+    return text.codePointCount(0, text.length()) <= max
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, most)) + "…";
+        : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
   }
 }

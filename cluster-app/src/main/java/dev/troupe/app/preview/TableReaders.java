@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 /** The JVMs that read tables for a node's page. Each serves one request; see {@link ReaderMain}. */
 final class TableReaders implements AutoCloseable {
   private static final int AT_ONCE = 2;
-  private static final int MOST_WAITING = 8;
+  private static final int MAX_WAITING = 8;
   private static final int HEAP_MEGABYTES = 256;
 
   /** The status with which -XX:+ExitOnOutOfMemoryError ends a JVM. */
@@ -62,7 +62,7 @@ final class TableReaders implements AutoCloseable {
           AT_ONCE,
           1,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MOST_WAITING),
+          new ArrayBlockingQueue<>(MAX_WAITING),
           new Daemons("troupe-table-reader"));
 
   /** The limit includes the wait for a turn. */

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public interface MarkClient {
 
   /** Outlasts the restart of a node, and a new cluster's agreement on its version. */
-  Duration PATIENCE = Duration.ofSeconds(10);
+  Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Offers the next mark, or only asks by "". An offer may be repeated.
@@ -48,7 +48,7 @@ public interface MarkClient {
 
   static MarkClient of(KnownCluster cluster) {
     return mark -> {
-      long deadline = System.nanoTime() + PATIENCE.toNanos();
+      long deadline = System.nanoTime() + TIMEOUT.toNanos();
       while (true) {
         try {
           return offerOnce(cluster, mark);

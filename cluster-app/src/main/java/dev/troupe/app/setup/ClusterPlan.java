@@ -58,10 +58,10 @@ public record ClusterPlan(
     checkHosts(voters.values());
     ServiceCatalog.refusal(ServiceCatalog.usual(), with)
         .ifPresent(why -> require(false, "--with " + why));
-    int most = 65_535 - LAST_OFFSET - Place.PORTS_A_NODE;
+    int max = 65_535 - LAST_OFFSET - Place.PORTS_A_NODE;
     require(
-        basePort >= 1024 && basePort <= most,
-        "--base-port must be 1024 to " + most + ", not " + basePort);
+        basePort >= 1024 && basePort <= max,
+        "--base-port must be 1024 to " + max + ", not " + basePort);
     require(data.isEmpty() || data.startsWith("/"), "--data must be an absolute path, not " + data);
   }
 

@@ -27,7 +27,7 @@ record UserSetup(
     network.accept(address, message);
   }
 
-  /** A number that no earlier life of any node has used, with room to count on. */
+  /** A number that no earlier incarnation of any node has used, with space to count on. */
   long drawId() {
     return random.nextLong(UserList.FIRST_DRAWN_ID, Long.MAX_VALUE / 2);
   }

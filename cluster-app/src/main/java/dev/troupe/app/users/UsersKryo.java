@@ -6,7 +6,7 @@ import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
 
-/** The numbers of the users' messages and events, for life. */
+/** The numbers of the users' messages and events, which never change. */
 final class UsersKryo implements KryoModule {
   @Override
   public int firstId() {

@@ -27,19 +27,19 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The routes below {@code /vm}. A change is answered when it has had its effect. */
 final class GuestCalls implements AutoCloseable {
-  private static final int MOST_SPEC_BYTES = 64 << 10;
+  private static final int MAX_SPEC_BYTES = 64 << 10;
   private static final String USUAL_SECONDS = "300";
 
   private final Guests guests;
   private final Directory cluster;
-  private final long mostProgramBytes;
+  private final long maxProgramBytes;
   private final LongCalls calls;
 
   /** As for jobs, a node with TLS takes code only from those who may read its files. */
   GuestCalls(NodeContext node, Guests guests) {
     this.guests = guests;
     this.cluster = node.cluster();
-    this.mostProgramBytes =
+    this.maxProgramBytes =
         node.system().settings().config().getBytes("troupe.vm.max-program-bytes");
     this.calls =
         new LongCalls(node, VmNode.ROLE, node.settings().tls().isEmpty(), GuestCalls::statusOf);
@@ -96,13 +96,13 @@ final class GuestCalls implements AutoCloseable {
   private void run(Call call) throws IOException {
     int specBytes = Integer.parseInt(call.query().getOrElse("spec", "0"));
     long programBytes = call.length() - specBytes;
-    if (specBytes < 1 || specBytes > MOST_SPEC_BYTES || programBytes < 0) {
+    if (specBytes < 1 || specBytes > MAX_SPEC_BYTES || programBytes < 0) {
       throw new IllegalArgumentException("spec must be the length of the JSON before the program");
-    } else if (programBytes > mostProgramBytes) {
+    } else if (programBytes > maxProgramBytes) {
       throw new VmException(
           VmException.Reason.BAD_PROGRAM,
           "the program has %s bytes, and troupe.vm.max-program-bytes is %s"
-              .formatted(programBytes, mostProgramBytes));
+              .formatted(programBytes, maxProgramBytes));
     }
     JsonNode json = Json.MAPPER.readTree(call.body().readNBytes(specBytes));
     GuestSpec spec =

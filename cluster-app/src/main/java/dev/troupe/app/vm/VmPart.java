@@ -58,7 +58,7 @@ final class VmPart implements NodeService.Running {
         .reduce((some, next) -> some + ", " + next)
         .map(guests -> guests + "; see `troupe vm list`, and make room, or start or remove them")
         .ifPresent(status::degrade);
-    vm.lackOfRoom()
+    vm.lackOfSpace()
         .ifPresent(
             why ->
                 status.degrade(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditLogTest {
-  private static final AuditSettings SMALL = new AuditSettings(3, AuditLine.MOST_BYTES);
+  private static final AuditSettings SMALL = new AuditSettings(3, AuditLine.MAX_BYTES);
   private static final Origin ANN = new Origin("ann--0123abcd", "S3", "10.0.0.9");
 
   @TempDir private Path top;
@@ -105,7 +105,7 @@ class AuditLogTest {
               "n1",
               deletion("/").with("path", text.toString()).with("inputs", many));
       String line = new String(bytes, UTF_8);
-      assertThat(bytes.length).as("seed %d", seed).isLessThan(AuditLine.MOST_BYTES);
+      assertThat(bytes.length).as("seed %d", seed).isLessThan(AuditLine.MAX_BYTES);
       assertThat(line).as("seed %d", seed).matches("[ -\\x7f]*\n");
       JsonNode json = Json.MAPPER.readTree(line);
       String path = json.path("path").asText();
@@ -188,7 +188,7 @@ class AuditLogTest {
     assertThat(writer.flush()).isEqualTo(300);
     Files.delete(obstacle);
     assertThat(writer.flush()).isZero();
-    int held = AuditWriter.MOST_HELD_BYTES / AuditLine.of(Instant.EPOCH, "n1", event).length;
+    int held = AuditWriter.MAX_HELD_BYTES / AuditLine.of(Instant.EPOCH, "n1", event).length;
     assertThat(values(reader(0, 10, "n1"), "lines"))
         .hasSize(held + 1)
         .endsWith(String.valueOf(300 - held));

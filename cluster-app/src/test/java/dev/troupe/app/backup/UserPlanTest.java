@@ -35,7 +35,7 @@ class UserPlanTest {
   private static final UserState EMPTY = new UserState(List.of(), Withdrawals.NONE);
   private static final UserState EARLY = list(FIRST_ADMIN, WIDE_ANN, LEAVER);
   private static final UserState LATE = changed(EARLY, 1, ADMIN, ANN);
-  private static final UserPlan.Wish ALL = new UserPlan.Wish(true, Set.of());
+  private static final UserPlan.Request ALL = new UserPlan.Request(true, Set.of());
   private static final Instant TAKEN = Instant.parse("2027-01-01T00:00:00Z");
 
   @TempDir Path top;
@@ -68,8 +68,9 @@ class UserPlanTest {
     return generations.get(number - 1);
   }
 
-  private UserPlan plan(LiveUsers live, Generation chosen, UserPlan.Wish wish) {
-    return UserPlan.of(live, SavedUsers.of(generations, chosen).orElseThrow(), wish, time -> true);
+  private UserPlan plan(LiveUsers live, Generation chosen, UserPlan.Request request) {
+    return UserPlan.of(
+        live, SavedUsers.of(generations, chosen).orElseThrow(), request, time -> true);
   }
 
   private UserPlan plan(UserState live, Generation chosen) {
@@ -93,7 +94,7 @@ class UserPlanTest {
     UserPlan plan = plan(LATE, save(1, EARLY));
     assertThat(plan.changes()).isEmpty();
     assertThat(plan.leftOut().get("leaver")).startsWith("was removed");
-    UserPlan.Wish insisting = new UserPlan.Wish(true, Set.of("leaver"));
+    UserPlan.Request insisting = new UserPlan.Request(true, Set.of("leaver"));
     assertThat(plan(new LiveUsers(2, LATE, 0), generations.get(0), insisting).changes()).isEmpty();
   }
 
@@ -172,7 +173,7 @@ class UserPlanTest {
     Generation backup = save(1, LATE);
     UserState seed = list(FIRST_ADMIN);
     UserState first =
-        after(seed, plan(new LiveUsers(2, seed, 0), backup, new UserPlan.Wish(false, Set.of())));
+        after(seed, plan(new LiveUsers(2, seed, 0), backup, new UserPlan.Request(false, Set.of())));
     assertThat(first.users()).containsExactly(ADMIN);
     assertThat(restored(first, backup).users()).containsExactly(ADMIN, ANN);
   }
@@ -191,7 +192,7 @@ class UserPlanTest {
     LiveUsers live = new LiveUsers(2, unrecorded(LATE), 0);
     assertThat(plan(live, backup, ALL).changes()).isEmpty();
     assertThat(plan(live, backup, ALL).leftOut().get("leaver")).contains("--add-users leaver");
-    UserPlan vouched = plan(live, backup, new UserPlan.Wish(true, Set.of("leaver")));
+    UserPlan vouched = plan(live, backup, new UserPlan.Request(true, Set.of("leaver")));
     assertThat(after(live.state(), vouched).users()).containsExactly(ADMIN, ANN, LEAVER);
   }
 

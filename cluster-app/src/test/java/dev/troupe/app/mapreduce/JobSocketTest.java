@@ -128,7 +128,7 @@ class JobSocketTest {
           asked.add(call);
           return now;
         };
-    NodeSocket socket = NodeSocket.open(path(), JobSocket.MOST_CONNECTIONS, JobCalls.class, client);
+    NodeSocket socket = NodeSocket.open(path(), JobSocket.MAX_CONNECTIONS, JobCalls.class, client);
     opened.add(socket);
     return socket;
   }
@@ -201,7 +201,7 @@ class JobSocketTest {
   void soDoFilesUpToTheLimit() throws IOException {
     open();
     JobFiles files = new JobClientFiles(command());
-    byte[] bytes = new byte[JobCalls.MOST_BYTES];
+    byte[] bytes = new byte[JobCalls.MAX_BYTES];
     new Random(1).nextBytes(bytes);
     Path jar = Files.write(folder.resolve("jar"), bytes);
     Path copy = folder.resolve("copy");
@@ -212,7 +212,7 @@ class JobSocketTest {
     assertThat(Files.mismatch(jar, copy)).isEqualTo(-1);
     assertThat(path().getParent().toFile().list()).as("only the socket").hasSize(1);
 
-    gfs.put("/jar", new byte[JobCalls.MOST_BYTES + 1]);
+    gfs.put("/jar", new byte[JobCalls.MAX_BYTES + 1]);
     Files.write(jar, gfs.get("/jar"));
     assertThatThrownBy(() -> files.save(jar, "/large", done -> {})).hasMessage(LANE);
     assertThat(files.fetch("/jar", copy)).isCompletedExceptionally();
@@ -334,7 +334,7 @@ class JobSocketTest {
   @Test
   void aCommandBeyondTheLimitIsTurnedAway() {
     open();
-    for (int i = 0; i < JobSocket.MOST_CONNECTIONS; i++) {
+    for (int i = 0; i < JobSocket.MAX_CONNECTIONS; i++) {
       assertThat(command().status("job")).isEqualTo(STATUS);
     }
     assertThat(command(node, PATIENT)).isEmpty();

@@ -75,7 +75,7 @@ class ClientPortsTest {
   private static final String ALLOWED = "127.0.0.2";
   private static final String STRANGER = "127.0.0.3";
   private static final String SECOND_ADDRESS = "127.0.0.4";
-  private static final int MOST_CONNECTIONS = 32;
+  private static final int MAX_CONNECTIONS = 32;
   private static final String SYSTEMS = "store,zookeeper,craq,aurora";
   private static final String OWN_SECRET = "of-the-settings";
   private static final String SETTINGS =
@@ -128,7 +128,7 @@ class ClientPortsTest {
     StringBuilder settings = new StringBuilder(SETTINGS.formatted(PEM, password));
     for (DeclaredPort port : declared()) {
       String limit = is(port, "sftp") ? "max-sessions" : "max-connections";
-      settings.append("%s.%s = %s\n".formatted(port.section(), limit, MOST_CONNECTIONS));
+      settings.append("%s.%s = %s\n".formatted(port.section(), limit, MAX_CONNECTIONS));
     }
     waiting().forEach(port -> settings.append(port.section() + ".request-wait = 1h\n"));
     NodesInThisJvm.configure(data, settings.toString());
@@ -176,7 +176,7 @@ class ClientPortsTest {
     assertThat(answers(port, Probe.of(port), HERE, true)).isTrue();
     List<Socket> idle = new ArrayList<>();
     try {
-      while (idle.size() < MOST_CONNECTIONS) {
+      while (idle.size() < MAX_CONNECTIONS) {
         idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
       }
       Future<Boolean> next =
@@ -198,13 +198,13 @@ class ClientPortsTest {
     List<Socket> idle = new ArrayList<>();
     try {
       // The count is not exact, since the port's threads admit and release clients in any order.
-      while (idle.size() < 2 * MOST_CONNECTIONS && answers(port, Probe.of(port), HERE, false)) {
+      while (idle.size() < 2 * MAX_CONNECTIONS && answers(port, Probe.of(port), HERE, false)) {
         // Few probes, because each may be a failed login, which slows the next.
-        for (int i = 0; i < MOST_CONNECTIONS / 4; i++) {
+        for (int i = 0; i < MAX_CONNECTIONS / 4; i++) {
           idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
         }
       }
-      assertThat(idle).hasSizeBetween(1, 2 * MOST_CONNECTIONS - 1);
+      assertThat(idle).hasSizeBetween(1, 2 * MAX_CONNECTIONS - 1);
     } finally {
       for (Socket socket : idle) {
         socket.close();

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 class RemotingStopLimitTest {
-  private static final Duration PATIENCE = dilated(Duration.ofSeconds(60));
+  private static final Duration TIMEOUT = dilated(Duration.ofSeconds(60));
 
   @Test
   void anActorSystemEndsThoughItsRemotingNeverReportsItsEnd() {
@@ -29,7 +29,7 @@ class RemotingStopLimitTest {
 
     long start = System.nanoTime();
     system.terminate();
-    assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
+    assertThat(system.getWhenTerminated()).succeedsWithin(TIMEOUT);
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(limit.dividedBy(2));
   }
 
@@ -44,7 +44,7 @@ class RemotingStopLimitTest {
         ActorSystem.create(Behaviors.empty(), "remote", ConfigFactory.parseString(remote));
     try {
       var found = system.classicSystem().actorSelection("/system/" + RemotingStopLimit.TERMINATOR);
-      assertThat(found.resolveOne(PATIENCE)).succeedsWithin(PATIENCE);
+      assertThat(found.resolveOne(TIMEOUT)).succeedsWithin(TIMEOUT);
     } finally {
       system.terminate();
     }

@@ -68,9 +68,9 @@ class DefaultsFitTest {
   @Test
   void afterInit() throws Exception {
     for (List<String> roles : combinations()) {
-      long least = roles.containsAll(List.of("aurora", "vm")) ? 5_800 : 3_800;
+      long min = roles.containsAll(List.of("aurora", "vm")) ? 5_800 : 3_800;
       for (String kind : List.of("voter", "worker")) {
-        add(DefaultHeap.ofSingleNode(least << 20, 4, roles), 4, kind, roles);
+        add(DefaultHeap.ofSingleNode(min << 20, 4, roles), 4, kind, roles);
         add(DefaultHeap.ofSingleNode(256L << 30, 96, roles), 96, kind, roles);
       }
     }

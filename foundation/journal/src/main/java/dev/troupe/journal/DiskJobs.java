@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskJobs implements Executor, Extension {
 
   /** Less than the 10 s that a coordinated shutdown gives to termination. */
-  private static final int MOST_SECONDS = 8;
+  private static final int MAX_SECONDS = 8;
 
   private static final AbstractExtensionId<DiskJobs> ID =
       new AbstractExtensionId<>() {
@@ -86,9 +86,9 @@ public final class DiskJobs implements Executor, Extension {
 
   void terminate() {
     try {
-      if (interruptAll() && !lastEnded.await(MOST_SECONDS, TimeUnit.SECONDS)) {
+      if (interruptAll() && !lastEnded.await(MAX_SECONDS, TimeUnit.SECONDS)) {
         LoggerFactory.getLogger(DiskJobs.class)
-            .warn("the node's folder is still being written {} s after its stop", MOST_SECONDS);
+            .warn("the node's folder is still being written {} s after its stop", MAX_SECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

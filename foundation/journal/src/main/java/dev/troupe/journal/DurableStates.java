@@ -24,7 +24,7 @@ import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
  */
 final class DurableStates implements DurableStateUpdateStore<Object> {
   private static final byte[] NO_STATE = {};
-  private static final int MOST_FAILED_DELETES = 16_384;
+  private static final int MAX_FAILED_DELETES = 16_384;
 
   private final StateStore store;
   private final EventCodec codec;
@@ -37,7 +37,7 @@ final class DurableStates implements DurableStateUpdateStore<Object> {
           new LinkedHashMap<>() {
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-              return super.size() > MOST_FAILED_DELETES;
+              return super.size() > MAX_FAILED_DELETES;
             }
           });
 

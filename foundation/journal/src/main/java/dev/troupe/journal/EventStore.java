@@ -115,7 +115,7 @@ final class EventStore implements AutoCloseable {
 
   /** See {@link StreamReader#indexSlices}. */
   CompletableFuture<Void> indexSlices(SliceIndex.Step step) {
-    long bytes = step.mostBytes();
+    long bytes = step.maxBytes();
     return bytes <= largestWrite()
         ? enqueue(Request.of(step))
         : CompletableFuture.failedFuture(

@@ -72,8 +72,8 @@ record QueriedJournal(Config settings, StreamReader reader) {
 
   private record Checked(CompletionStage<Void> check, StreamReader reader) implements StreamReader {
     @Override
-    public CompletionStage<Page> read(byte[] stream, long from, long to, int most) {
-      return check.thenCompose(passed -> reader.read(stream, from, to, most));
+    public CompletionStage<Page> read(byte[] stream, long from, long to, int max) {
+      return check.thenCompose(passed -> reader.read(stream, from, to, max));
     }
 
     @Override

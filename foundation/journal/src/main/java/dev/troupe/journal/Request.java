@@ -25,7 +25,7 @@ record Request(
   }
 
   static Request of(SliceIndex.Step step) {
-    long bytes = OVERHEAD + step.mostBytes();
+    long bytes = OVERHEAD + step.maxBytes();
     return new Request(List.of(), step, bytes, null, new CompletableFuture<>());
   }
 
@@ -34,7 +34,7 @@ record Request(
     long bytes = 0;
     for (Operation operation : operations) {
       bytes += operation.encodedBytes();
-      bytes += operation.storesEvents() ? SliceIndex.mostBytesFor(operation.id()) : 0;
+      bytes += operation.storesEvents() ? SliceIndex.maxBytesFor(operation.id()) : 0;
     }
     return bytes;
   }

@@ -88,7 +88,7 @@ public abstract class RocksRows {
             .setMaxWriteBufferNumber(3)
             .setBytesPerSync(1 << 20) // else a sync of the journal waits for a whole table
             .setWalBytesPerSync(1 << 20)
-            .setMaxCompactionBytes(Math.max(keptFree / 2, 64 << 20)) // it needs as much room
+            .setMaxCompactionBytes(Math.max(keptFree / 2, 64 << 20)) // it needs as much space
             .setMaxOpenFiles(512)
             .setTableFormatConfig(
                 new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
@@ -114,7 +114,7 @@ public abstract class RocksRows {
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setAllowFAllocate(false)
         .setMaxBgErrorResumeCount(0)
-        // With a path of its own RocksDB fails on a full disk, and does not wait for room.
+        // With a path of its own RocksDB fails on a full disk, and does not wait for space.
         .setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)))
         .setStatsDumpPeriodSec(0)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -171,7 +171,7 @@ public abstract class RocksRows {
     }
   }
 
-  /** Files that lie within the range go at once, so that a full disk gets room. */
+  /** Files that lie within the range go at once, so that a full disk gets space. */
   protected final void deleteRange(byte[] from, byte[] to, WriteOptions how) {
     run(
         rows -> {
@@ -186,12 +186,12 @@ public abstract class RocksRows {
   }
 
   /** Whether it may grow. */
-  public final boolean hasRoom() {
+  public final boolean hasSpace() {
     return account == null || account.measure() > 0;
   }
 
-  protected final boolean hasRoomToCompact() {
-    return hasRoom() || account.roomToShrink() >= Math.min(account.usedBytes(), keptFree / 4);
+  protected final boolean hasSpaceToCompact() {
+    return hasSpace() || account.spaceToShrink() >= Math.min(account.usedBytes(), keptFree / 4);
   }
 
   /** Waits for the calls that are under way; later ones fail. */

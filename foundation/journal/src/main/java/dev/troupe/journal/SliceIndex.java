@@ -37,14 +37,14 @@ public final class SliceIndex {
   public record Step(String entityType, List<String> persistenceIds, boolean last) {
 
     /** The most that it makes a journal write. */
-    long mostBytes() {
-      return mostBytesFor(Streams.slices(entityType))
-          + persistenceIds.stream().mapToLong(id -> mostBytesFor(Streams.events(id))).sum();
+    long maxBytes() {
+      return maxBytesFor(Streams.slices(entityType))
+          + persistenceIds.stream().mapToLong(id -> maxBytesFor(Streams.events(id))).sum();
     }
   }
 
   /** The most that the index adds to an atomic write of this stream. */
-  static long mostBytesFor(byte[] stream) {
+  static long maxBytesFor(byte[] stream) {
     return 3L * stream.length + 72;
   }
 

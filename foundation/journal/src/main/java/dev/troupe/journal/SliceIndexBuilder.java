@@ -68,7 +68,7 @@ final class SliceIndexBuilder {
   private CompletionStage<Long> addAllIds(String entityType) {
     return currentIds
         .filter(id -> SliceIndex.entityTypeOf(id).equals(entityType))
-        .groupedWeighted(STEP_BYTES, id -> SliceIndex.mostBytesFor(Streams.events(id)))
+        .groupedWeighted(STEP_BYTES, id -> SliceIndex.maxBytesFor(Streams.events(id)))
         .mapAsync(1, ids -> step(entityType, ids, false).thenApply(done -> ids.size()))
         .runFold(
             0L,

@@ -30,7 +30,7 @@ final class SyncedLengths {
   private static final int TEXT = BYTES - Integer.BYTES;
 
   /** So many lines always fit. Older logs are in tables, since a store has three write buffers. */
-  private static final int MOST_LOGS = 8;
+  private static final int MAX_LOGS = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncedLengths.class);
 
@@ -65,7 +65,7 @@ final class SyncedLengths {
   synchronized void sync() throws IOException {
     List<Path> logs = RocksRecovery.logs(folder);
     List<Path> files =
-        new ArrayList<>(logs.subList(Math.max(0, logs.size() - MOST_LOGS), logs.size()));
+        new ArrayList<>(logs.subList(Math.max(0, logs.size() - MAX_LOGS), logs.size()));
     RocksRecovery.manifest(folder).ifPresent(files::add);
     Map<Path, Long> now = new HashMap<>();
     for (Path file : files) {

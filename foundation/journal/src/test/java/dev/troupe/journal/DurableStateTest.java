@@ -84,8 +84,8 @@ class DurableStateTest extends StateStoreContract {
     for (int i = 0; i < WRITERS; i++) {
       String id = "w" + i;
       GetObjectResult<Object> found = await(storeOf(node.system).getObject(id));
-      long least = acknowledged.getOrDefault(id, 0L);
-      assertThat(found.revision()).isBetween(least, least + 1);
+      long min = acknowledged.getOrDefault(id, 0L);
+      assertThat(found.revision()).isBetween(min, min + 1);
       assertThat((byte[]) found.value().orElse(null))
           .isEqualTo(stateAt(found.revision()).orElse(null));
       acknowledged.put(id, found.revision());

@@ -40,8 +40,8 @@ class FewInodesTest {
 
       assertThat(Inodes.of(disk.path())).contains(new Inodes(500, 97));
       assertThat(chunks.isShort()).isTrue();
-      assertThat(chunks.roomInBytes()).isGreaterThan(2L << 30);
-      assertThat(chunks.roomToShrink()).isPositive();
+      assertThat(chunks.spaceInBytes()).isGreaterThan(2L << 30);
+      assertThat(chunks.spaceToShrink()).isPositive();
       assertThatThrownBy(() -> chunks.require(1))
           .hasMessageContaining("97 of 500 inodes free, and gfs must leave 96");
       assertThat(blocks.measure()).isPositive();
@@ -56,7 +56,7 @@ class FewInodesTest {
     try (SmallDisk disk = SmallDisk.mount(dir, "size=3g,nr_inodes=0")) {
       DiskAccount chunks = budget.forData("gfs", disk.path(), 0, () -> 0);
       assertThat(chunks.measure()).isPositive();
-      assertThat(chunks.roomInInodes()).isEmpty();
+      assertThat(chunks.spaceInInodes()).isEmpty();
     }
   }
 }

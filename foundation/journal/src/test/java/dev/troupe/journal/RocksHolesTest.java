@@ -68,14 +68,12 @@ class RocksHolesTest {
     return RocksRecovery.manifest(dir).orElseThrow();
   }
 
-  private void assertOpensWithPrefix(int least) {
+  private void assertOpensWithPrefix(int min) {
     List<Integer> found = new ArrayList<>();
     try (Rows rows = new Rows()) {
       rows.scan(new byte[] {0}, new byte[] {-1}, (key, value) -> found.add(Arrays.hashCode(value)));
     }
-    assertThat(found)
-        .hasSizeGreaterThanOrEqualTo(least)
-        .isEqualTo(written.subList(0, found.size()));
+    assertThat(found).hasSizeGreaterThanOrEqualTo(min).isEqualTo(written.subList(0, found.size()));
     written.subList(found.size(), written.size()).clear();
   }
 
@@ -164,9 +162,9 @@ class RocksHolesTest {
   }
 
   private Path manifestOfAJournal() throws IOException {
-    for (int life = 1; life <= 3; life++) {
+    for (int incarnation = 1; incarnation <= 3; incarnation++) {
       try (EventStore store = TestStores.open(dir)) {
-        TestStores.write(store, "a", life, "x");
+        TestStores.write(store, "a", incarnation, "x");
       }
     }
     return RocksRecovery.manifest(dir.resolve("tables")).orElseThrow();

@@ -63,14 +63,14 @@ class SlicesTest extends SlicesContract {
   void aBuildAmongWritesAndCrashesGivesEachEventOnceAndInOrder(@TempDir Path dir) {
     Random random = new Random(31);
     Map<String, List<Object>> written = new TreeMap<>();
-    for (int life = 0; life < 4; life++) {
+    for (int incarnation = 0; incarnation < 4; incarnation++) {
       try (TestNode node = new TestNode(dir)) {
         for (int i = 0; i < 40; i++) {
           String id = "T|" + random.nextInt(30);
-          if (life > 0 && random.nextInt(4) == 0) {
+          if (incarnation > 0 && random.nextInt(4) == 0) {
             step(TroupeJournal.get(node.system).store(), List.of(id));
           } else {
-            String event = life + "/" + i + " ".repeat(20_000); // so that files are settled
+            String event = incarnation + "/" + i + " ".repeat(20_000); // so that files are settled
             node.diary(id).add(event);
             written.computeIfAbsent(id, first -> new ArrayList<>()).add(event.strip());
           }
@@ -102,8 +102,8 @@ class SlicesTest extends SlicesContract {
     try (EventStore store = TestStores.open(dir)) {
       step(store, List.of());
       String id = "T|" + "i".repeat(1_000);
-      long room = store.largestWrite() - TestStores.event(id, 1, "").encodedBytes();
-      TestStores.write(store, id, 1, "x".repeat((int) room));
+      long space = store.largestWrite() - TestStores.event(id, 1, "").encodedBytes();
+      TestStores.write(store, id, 1, "x".repeat((int) space));
       assertThat(store.page(Streams.slices("T"), 1, 9, 9).entries()).hasSize(1);
     }
   }

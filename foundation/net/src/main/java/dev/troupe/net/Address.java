@@ -12,13 +12,13 @@ import dev.troupe.kryo.KryoMessage;
  */
 public record Address(String node, String host, int port, String actor) implements KryoMessage {
 
-  private static final int MOST_CHARACTERS = 255;
+  private static final int MAX_CHARACTERS = 255;
 
   /** Addresses come from others, too: what cannot be one is refused. */
   public Address {
-    if (node.length() > MOST_CHARACTERS
-        || host.length() > MOST_CHARACTERS
-        || actor.length() > MOST_CHARACTERS
+    if (node.length() > MAX_CHARACTERS
+        || host.length() > MAX_CHARACTERS
+        || actor.length() > MAX_CHARACTERS
         || port < 0
         || port > 65535) {
       throw new IllegalArgumentException("no address: a name or the port is too large");

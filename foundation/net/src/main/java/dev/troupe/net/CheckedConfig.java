@@ -21,8 +21,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record CheckedConfig(Config config, String section) {
 
-  private static final Duration LEAST = Duration.ofMillis(1);
-  private static final Duration MOST = Duration.ofDays(365);
+  private static final Duration MIN = Duration.ofMillis(1);
+  private static final Duration MAX = Duration.ofDays(365);
 
   /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
   private static final Duration LONGEST_WAIT = Duration.ofDays(24);
@@ -74,7 +74,7 @@ public record CheckedConfig(Config config, String section) {
   /** From 1 ms to 365 days. */
   public Duration duration(String key) {
     Duration value = config.getDuration(path(key));
-    if (value.compareTo(LEAST) < 0 || value.compareTo(MOST) > 0) {
+    if (value.compareTo(MIN) < 0 || value.compareTo(MAX) > 0) {
       throw bad(key, "must be from 1 ms to 365 days");
     }
     return value;
@@ -86,12 +86,12 @@ public record CheckedConfig(Config config, String section) {
     return value.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : value;
   }
 
-  public int count(String key, int least, int most) {
-    return (int) within(key, config.getInt(path(key)), least, most);
+  public int count(String key, int min, int max) {
+    return (int) within(key, config.getInt(path(key)), min, max);
   }
 
-  public long bytes(String key, long least, long most) {
-    return within(key, config.getBytes(path(key)), least, most);
+  public long bytes(String key, long min, long max) {
+    return within(key, config.getBytes(path(key)), min, max);
   }
 
   /** A system's {@code kept-free}, where {@code auto} stands for the node's. */
@@ -105,9 +105,9 @@ public record CheckedConfig(Config config, String section) {
         : 512L << 20;
   }
 
-  private long within(String key, long value, long least, long most) {
-    if (value < least || value > most) {
-      String bounds = most == Long.MAX_VALUE ? "at least " + least : least + " to " + most;
+  private long within(String key, long value, long min, long max) {
+    if (value < min || value > max) {
+      String bounds = max == Long.MAX_VALUE ? "at least " + min : min + " to " + max;
       throw bad(key, "must be " + bounds + ", but is " + value);
     }
     return value;

@@ -8,8 +8,8 @@ import java.nio.channels.WritableByteChannel;
 
 /**
  * A frame whose end goes from a file to the socket without a copy. Netty's own region would be a
- * second message, so a sign of life could get into the frame, and it closes the connection if the
- * file was cut meanwhile.
+ * second message, so a heartbeat could get into the frame, and it closes the connection if the file
+ * was cut meanwhile.
  */
 final class FileFrame extends AbstractReferenceCounted implements FileRegion {
   private static final int ZEROS = 16 << 10;

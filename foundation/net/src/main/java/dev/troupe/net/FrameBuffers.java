@@ -21,10 +21,10 @@ final class FrameBuffers {
   static final int SMALL = 64 << 10;
 
   /** Two windows of a writer of GFS. */
-  static final int MOST_KEPT = 16;
+  static final int MAX_KEPT = 16;
 
   /** So many more may be held as {@link LentBytes}, so slow readers leave the others free. */
-  static final int MOST_LENT = 16;
+  static final int MAX_LENT = 16;
 
   // Guarded by this. The last one released is the likeliest to be in the processor's cache.
   private final Deque<ByteBuffer> idle = new ArrayDeque<>();
@@ -39,7 +39,7 @@ final class FrameBuffers {
 
   /** An empty one of the kept buffers, for up to {@link #LARGE} bytes; null if all are in use. */
   synchronized ByteBuf kept(int size) {
-    if (idle.isEmpty() && made < MOST_KEPT + lent) {
+    if (idle.isEmpty() && made < MAX_KEPT + lent) {
       idle.push(ByteBuffer.allocateDirect(LARGE));
       made++;
     }
@@ -61,7 +61,7 @@ final class FrameBuffers {
     /** Keeps the memory until {@link #endLoan}; false if too much is lent. */
     boolean lend() {
       synchronized (FrameBuffers.this) {
-        if (lent == MOST_LENT) {
+        if (lent == MAX_LENT) {
           return false;
         }
         lent++;

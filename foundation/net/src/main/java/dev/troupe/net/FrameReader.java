@@ -9,7 +9,7 @@ import io.netty.channel.RecvByteBufAllocator;
 
 /**
  * Cuts what comes out of a socket into frames: four bytes for the length, then so many bytes. An
- * empty one is a sign of life. A frame that is not there yet is put together in a buffer of its own
+ * empty one is a heartbeat. A frame that is not there yet is put together in a buffer of its own
  * size.
  */
 abstract class FrameReader extends ChannelInboundHandlerAdapter {
@@ -58,7 +58,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
   }
 
   /** Most bytes of the next frame. */
-  abstract int mostBytes();
+  abstract int maxBytes();
 
   /** A whole frame; valid during the call. */
   abstract void onFrame(ChannelHandlerContext context, ByteBuf bytes);
@@ -105,9 +105,9 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     length = 0;
     lengthBytes = 0;
     if (size == 0) {
-      return; // a sign of life
+      return; // a heartbeat
     }
-    if (size < 0 || size > mostBytes()) {
+    if (size < 0 || size > maxBytes()) {
       onBadLength(context, Integer.toUnsignedLong(size));
     } else if (in.readableBytes() >= size) {
       onFrame(context, in.readSlice(size));

@@ -20,18 +20,18 @@ public abstract class GuardedMaster<C, E, S> extends EventSourcedBehavior<C, E, 
   protected final StashGuard<C> stash;
   private final MastersJournal journal;
 
-  /** The pause before a restart grows from {@code least} to {@code most}. */
+  /** The pause before a restart grows from {@code min} to {@code max}. */
   protected GuardedMaster(
-      ActorContext<C> context, StashGuard<C> stash, String id, Duration least, Duration most) {
-    super(PersistenceId.ofUniqueId(id), StashGuard.restart(least, most));
+      ActorContext<C> context, StashGuard<C> stash, String id, Duration min, Duration max) {
+    super(PersistenceId.ofUniqueId(id), StashGuard.restart(min, max));
     this.stash = stash;
     this.journal = MastersJournal.of(context.getSystem());
   }
 
   /** With a {@link StashGuard} of the usual size. */
   protected GuardedMaster(
-      ActorContext<C> context, Class<C> commands, String id, Duration least, Duration most) {
-    this(context, new StashGuard<>(context, commands), id, least, most);
+      ActorContext<C> context, Class<C> commands, String id, Duration min, Duration max) {
+    this(context, new StashGuard<>(context, commands), id, min, max);
   }
 
   /** The behavior to spawn. */

@@ -93,8 +93,8 @@ final class LaneConnection extends FrameReader {
   }
 
   @Override
-  int mostBytes() {
-    return link == null ? LaneHello.MOST_BYTES : lane.limits().maxMessageBytes();
+  int maxBytes() {
+    return link == null ? LaneHello.MAX_BYTES : lane.limits().maxMessageBytes();
   }
 
   @Override

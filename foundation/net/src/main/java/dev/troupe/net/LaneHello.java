@@ -15,10 +15,10 @@ record LaneHello(LanePeer peer, long run) {
   private static final long MAGIC = 0x54524F5550450002L; // "TROUPE", and the version of the frames
 
   /** Three names of 255 bytes and the numbers; whoever sends more as its first frame is no peer. */
-  static final int MOST_BYTES = 1024;
+  static final int MAX_BYTES = 1024;
 
   ByteBuf encode(ByteBufAllocator alloc) {
-    ByteBuf frame = alloc.buffer(MOST_BYTES).writeInt(0).writeLong(MAGIC).writeLong(run);
+    ByteBuf frame = alloc.buffer(MAX_BYTES).writeInt(0).writeLong(MAGIC).writeLong(run);
     LaneText.write(frame, peer.node());
     LaneText.write(frame, peer.host());
     frame.writeShort(peer.port());

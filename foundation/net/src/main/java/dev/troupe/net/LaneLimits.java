@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param maxWaitingBytes that wait to be sent to one process
  * @param maxConnections of all kinds
  * @param connectWithin a connection and its first words
- * @param silentAfter so long without a sign of life
+ * @param silentAfter so long without a heartbeat
  * @param threads that read and write
  * @param allowedNetworks whose machines may connect
  * @param accounts of this machine that may be at the other end without TLS
@@ -59,9 +59,9 @@ record LaneLimits(
     return Duration.ofMillis(within(own, key, own.getDuration(key).toMillis(), 10, 3_600_000));
   }
 
-  private static long within(Config own, String key, long value, long least, long most) {
-    if (value < least || value > most) {
-      throw bad(key, own.getValue(key).unwrapped() + " is not within " + least + " and " + most);
+  private static long within(Config own, String key, long value, long min, long max) {
+    if (value < min || value > max) {
+      throw bad(key, own.getValue(key).unwrapped() + " is not within " + min + " and " + max);
     }
     return value;
   }

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
 
   /** Bytes of a frame's length, the longest name, and an array's length. */
-  private static final int MOST_AROUND = Integer.BYTES + 256 + 5;
+  private static final int MAX_AROUND = Integer.BYTES + 256 + 5;
 
   /**
    * A frame, with its length before it.
@@ -69,7 +69,7 @@ record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
     byte[] body = codec.toBytes(withEmptyArray);
     ByteBuf head =
         begin(
-            Unpooled.wrappedBuffer(new byte[body.length + MOST_AROUND]).clear(),
+            Unpooled.wrappedBuffer(new byte[body.length + MAX_AROUND]).clear(),
             LaneText.bytes(actor),
             0);
     head.writeBytes(body, 0, body.length - 1);

@@ -24,7 +24,7 @@ final class LaneSockets {
   private static final int END_SECONDS = 5;
 
   /** The system repeats its call after a second, then two, four: it is given up before that. */
-  private static final long MOST_CONNECT_MILLIS = 2_000;
+  private static final long MAX_CONNECT_MILLIS = 2_000;
 
   private final LaneLimits limits;
   private final Optional<LaneTls> tls;
@@ -94,7 +94,7 @@ final class LaneSockets {
   }
 
   private int connectMillis() {
-    return (int) Math.min(MOST_CONNECT_MILLIS, limits.connectWithin().toMillis());
+    return (int) Math.min(MAX_CONNECT_MILLIS, limits.connectWithin().toMillis());
   }
 
   private ChannelInitializer<Channel> pipeline(LaneLink calling) {

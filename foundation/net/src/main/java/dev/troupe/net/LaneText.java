@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /** Names on the wire: one byte for the length, then UTF-8. */
 final class LaneText {
 
-  private static final int MOST_BYTES = 255;
+  private static final int MAX_BYTES = 255;
 
   private LaneText() {}
 
@@ -18,12 +18,12 @@ final class LaneText {
   static void check(String what, String text) {
     if (text.isEmpty() || !fits(text)) {
       throw new IllegalArgumentException(
-          what + " has 1 to " + MOST_BYTES + " bytes, unlike '" + text + "'");
+          what + " has 1 to " + MAX_BYTES + " bytes, unlike '" + text + "'");
     }
   }
 
   static boolean fits(String text) {
-    return text.length() <= MOST_BYTES && bytes(text).length <= MOST_BYTES;
+    return text.length() <= MAX_BYTES && bytes(text).length <= MAX_BYTES;
   }
 
   static byte[] bytes(String text) {

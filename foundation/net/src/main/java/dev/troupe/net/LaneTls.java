@@ -24,7 +24,7 @@ import org.apache.pekko.actor.ActorSystem;
  */
 final class LaneTls {
 
-  private static final int MOST_PEERS = 10_000;
+  private static final int MAX_PEERS = 10_000;
 
   private final Set<String> needJava = ConcurrentHashMap.newKeySet();
   private final MutualTls engines;
@@ -81,7 +81,7 @@ final class LaneTls {
   private void learn(String peer, Throwable failure) {
     if (failure instanceof SSLHandshakeException
         && !(failure instanceof SslHandshakeTimeoutException)) {
-      if (needJava.size() >= MOST_PEERS) {
+      if (needJava.size() >= MAX_PEERS) {
         needJava.clear();
       }
       needJava.add(peer);

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes a connection whose other side is gone without a word, which TCP by itself notices after a
- * quarter of an hour, or takes nothing. For that both sides give signs of life while they have
- * nothing to say.
+ * quarter of an hour, or takes nothing. For that both sides give heartbeats while they have nothing
+ * to say.
  */
 final class LaneWatch extends IdleStateHandler {
 
@@ -22,9 +22,9 @@ final class LaneWatch extends IdleStateHandler {
   private static final int SIGNS = 3; // within the limit, at least
 
   /** Between two signs, at most: the other side may bear less silence than this one. */
-  private static final long MOST_MILLIS = 1_000;
+  private static final long MAX_MILLIS = 1_000;
 
-  private final long mostStalls;
+  private final long maxStalls;
 
   private Object head; // of what waits for the socket
   private long headProgress;
@@ -33,15 +33,15 @@ final class LaneWatch extends IdleStateHandler {
   /**
    * Watches one connection.
    *
-   * @param limit without a sign of life; it may take nothing for twice as long
+   * @param limit without a heartbeat; it may take nothing for twice as long
    */
   LaneWatch(Duration limit) {
     super(limit.toMillis(), signMillis(limit), 0, TimeUnit.MILLISECONDS);
-    mostStalls = 2 * limit.toMillis() / signMillis(limit);
+    maxStalls = 2 * limit.toMillis() / signMillis(limit);
   }
 
   private static long signMillis(Duration limit) {
-    return Math.min(limit.toMillis() / SIGNS, MOST_MILLIS);
+    return Math.min(limit.toMillis() / SIGNS, MAX_MILLIS);
   }
 
   @Override
@@ -52,7 +52,7 @@ final class LaneWatch extends IdleStateHandler {
     } else if (waiting == null || waiting.isEmpty()) {
       stalls = 0;
       Outbound.write(context, Unpooled.copyInt(0));
-    } else if (isStalled(waiting) && ++stalls >= mostStalls) {
+    } else if (isStalled(waiting) && ++stalls >= maxStalls) {
       end(context, "nothing is taken");
     }
   }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A {@link KryoMessage} or a {@link Droppable} is dropped when too many of its class wait. So
- *       a flood of requests leaves room for heartbeats.
+ *       a flood of requests leaves space for heartbeats.
  *   <li>An enum constant waits only once, so ticks do not pile up and then expire everything.
  *   <li>Any other command is kept. The actor must bound these by the work that it begins.
  * </ul>
@@ -67,9 +67,8 @@ public final class StashGuard<C> extends BehaviorInterceptor<Object, Object> {
   }
 
   /** For a failed write. It has no jitter, which would make a simulation's runs differ. */
-  public static BackoffSupervisorStrategy restart(Duration least, Duration most) {
-    return SupervisorStrategy.restartWithBackoff(least, most, 0)
-        .withStashCapacity(Integer.MAX_VALUE);
+  public static BackoffSupervisorStrategy restart(Duration min, Duration max) {
+    return SupervisorStrategy.restartWithBackoff(min, max, 0).withStashCapacity(Integer.MAX_VALUE);
   }
 
   @SuppressWarnings("unchecked")

@@ -56,7 +56,7 @@ class DataLaneTest {
     int[] sizes = {100, FrameBuffers.SMALL, 100_000, 200_000, 300_000, FrameBuffers.LARGE};
     for (int round = 0; round < 3; round++) {
       List<byte[]> sent = new ArrayList<>();
-      for (int i = 0; i < 3 * FrameBuffers.MOST_KEPT; i++) {
+      for (int i = 0; i < 3 * FrameBuffers.MAX_KEPT; i++) {
         byte[] content = new byte[sizes[random.nextInt(sizes.length)] - random.nextInt(80)];
         random.nextBytes(content);
         sent.add(content);

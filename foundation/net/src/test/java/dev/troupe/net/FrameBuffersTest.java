@@ -14,7 +14,7 @@ class FrameBuffersTest {
 
   private List<ByteBuf> takeAll() {
     return Stream.generate(() -> buffers.kept(FrameBuffers.LARGE))
-        .limit(2 * FrameBuffers.MOST_KEPT)
+        .limit(2 * FrameBuffers.MAX_KEPT)
         .takeWhile(buffer -> buffer != null)
         .toList();
   }
@@ -22,7 +22,7 @@ class FrameBuffersTest {
   @Test
   void keepsABoundedNumberAndLendsEachAgainOnceItIsReleased() {
     List<ByteBuf> all = takeAll();
-    assertThat(all).hasSize(FrameBuffers.MOST_KEPT);
+    assertThat(all).hasSize(FrameBuffers.MAX_KEPT);
     ByteBuf other = buffers.take(FrameBuffers.LARGE);
     assertThat(other.writableBytes()).isEqualTo(FrameBuffers.LARGE);
     other.release();
@@ -39,7 +39,7 @@ class FrameBuffersTest {
     LaneMessages messages = new LaneMessages(codec, buffers, 2 << 20);
     ByteBuf small = messages.encode("a", new Parcel(0, new byte[100], null));
     ByteBuf oversized = messages.encode("a", new Parcel(0, new byte[FrameBuffers.LARGE], null));
-    assertThat(takeAll()).hasSize(FrameBuffers.MOST_KEPT);
+    assertThat(takeAll()).hasSize(FrameBuffers.MAX_KEPT);
     small.release();
     oversized.release();
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LaneBoundsTest {
 
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   private static final String SETTINGS =
       """
@@ -49,7 +49,7 @@ class LaneBoundsTest {
 
   private static Socket call(DataLane lane) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), lane.port());
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 
@@ -60,7 +60,7 @@ class LaneBoundsTest {
     hello.release();
   }
 
-  private static void giveSignOfLife(Socket socket) {
+  private static void giveSignOfIncarnation(Socket socket) {
     try {
       socket.getOutputStream().write(new byte[Integer.BYTES]);
     } catch (IOException closed) {
@@ -112,7 +112,7 @@ class LaneBoundsTest {
     try (Socket socket = call(lane)) {
       hello(socket, "glutton");
       assertThat(socket.getInputStream().read()).isZero();
-      lanes.often(() -> giveSignOfLife(socket));
+      lanes.often(() -> giveSignOfIncarnation(socket));
       Address to = new Address("glutton", "", 0, "inbox");
       lanes.await(
           () -> {

@@ -28,7 +28,7 @@ class LentBytesTest {
       List<LentBytes> held = IntStream.range(0, 100).mapToObj(this::receive).toList();
       for (int i = 0; i < held.size(); i++) {
         assertThat(held.get(i).toArray()).containsExactly(i);
-        assertThat(held.get(i).buffer().isDirect()).isEqualTo(i < FrameBuffers.MOST_LENT);
+        assertThat(held.get(i).buffer().isDirect()).isEqualTo(i < FrameBuffers.MAX_LENT);
         held.get(i).close();
       }
       held.forEach(LentBytes::close); // A second time changes nothing.
@@ -38,7 +38,7 @@ class LentBytesTest {
   @Test
   @Timeout(60)
   void thoseOfDroppedMessagesComeBack() throws InterruptedException {
-    for (int lent = 0; lent < 3 * FrameBuffers.MOST_LENT; ) {
+    for (int lent = 0; lent < 3 * FrameBuffers.MAX_LENT; ) {
       if (receive(0).buffer().isDirect()) {
         lent++;
       } else {

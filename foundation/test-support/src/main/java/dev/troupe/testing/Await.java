@@ -35,8 +35,8 @@ public final class Await {
   }
 
   /** Returns the first value that is as wanted. What is thrown ends the wait. */
-  public static <T> T value(String what, Duration limit, Callable<T> look, Predicate<T> wanted) {
-    return new Poll<>(look, wanted, thrown -> false).run(what, limit);
+  public static <T> T value(String what, Duration limit, Callable<T> check, Predicate<T> wanted) {
+    return new Poll<>(check, wanted, thrown -> false).run(what, limit);
   }
 
   /** As {@link #until}, for a node that may not answer yet: an exception counts as "not yet". */
@@ -46,8 +46,8 @@ public final class Await {
 
   /** As {@link #value}; an exception counts as "not yet". */
   public static <T> T eventually(
-      String what, Duration limit, Callable<T> look, Predicate<T> wanted) {
-    return new Poll<>(look, wanted, thrown -> thrown instanceof Exception).run(what, limit);
+      String what, Duration limit, Callable<T> check, Predicate<T> wanted) {
+    return new Poll<>(check, wanted, thrown -> thrown instanceof Exception).run(what, limit);
   }
 
   /** Repeats assertions until they pass, and throw nothing else. */
@@ -104,16 +104,16 @@ public final class Await {
     private static final long USUAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final Callable<T> look;
+    private final Callable<T> check;
     private final Predicate<T> wanted;
     private final Predicate<Throwable> notYet;
     private T value;
     private Throwable thrown;
     private boolean holds;
-    private long lookNanos;
+    private long checkNanos;
 
-    Poll(Callable<T> look, Predicate<T> wanted, Predicate<Throwable> notYet) {
-      this.look = look;
+    Poll(Callable<T> check, Predicate<T> wanted, Predicate<Throwable> notYet) {
+      this.check = check;
       this.wanted = wanted;
       this.notYet = notYet;
     }
@@ -127,9 +127,9 @@ public final class Await {
             .pollDelay(Duration.ZERO)
             .pollInterval((count, previous) -> pauseAfter(count))
             .atMost(limit)
-            .until(this::lookOnce);
+            .until(this::checkOnce);
       } catch (ConditionTimeoutException late) {
-        if (!holds) { // else a look that began in time has taken long
+        if (!holds) { // else a check that began in time has taken long
           throw failure("not within " + limit + ": " + what);
         }
       } catch (Exception e) { // Awaitility also throws checked ones
@@ -142,14 +142,14 @@ public final class Await {
       return value;
     }
 
-    private boolean lookOnce() throws Exception {
+    private boolean checkOnce() throws Exception {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       long began = System.nanoTime();
       try {
         thrown = null;
-        value = look.call();
+        value = check.call();
         holds = wanted.test(value);
       } catch (Exception | AssertionError e) {
         if (e instanceof InterruptedException || !notYet.test(e)) {
@@ -157,14 +157,14 @@ public final class Await {
         }
         thrown = e;
       }
-      lookNanos = System.nanoTime() - began;
+      checkNanos = System.nanoTime() - began;
       return holds;
     }
 
     /** Most waits are short. A costly look must leave the processors to the nodes. */
-    private Duration pauseAfter(int looks) {
-      long growing = Math.min(1_000_000L << Math.min(looks, 10), USUAL_PAUSE_NANOS);
-      return Duration.ofNanos(Math.max(growing, Math.min(2 * lookNanos, LONGEST_PAUSE_NANOS)));
+    private Duration pauseAfter(int checks) {
+      long growing = Math.min(1_000_000L << Math.min(checks, 10), USUAL_PAUSE_NANOS);
+      return Duration.ofNanos(Math.max(growing, Math.min(2 * checkNanos, LONGEST_PAUSE_NANOS)));
     }
 
     private AssertionError failure(String problem) {

@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
 class AwaitTest {
   private static final Duration BRIEF = Duration.ofMillis(100);
 
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger checks = new AtomicInteger();
 
   @Test
   void theFirstWantedValueIsReturned() {
-    assertThat(Await.value("three", Await.LIMIT, looks::incrementAndGet, n -> n >= 3)).isEqualTo(3);
+    assertThat(Await.value("three", Await.LIMIT, checks::incrementAndGet, n -> n >= 3))
+        .isEqualTo(3);
   }
 
   @Test
@@ -52,12 +53,12 @@ class AwaitTest {
   void onlyEventuallyGoesOnAfterAnException() {
     Callable<Boolean> refused =
         () -> {
-          looks.incrementAndGet();
+          checks.incrementAndGet();
           throw new IOException("refused");
         };
 
     assertThatThrownBy(() -> Await.until(refused)).isInstanceOf(IOException.class);
-    assertThat(looks).hasValue(1);
+    assertThat(checks).hasValue(1);
     assertThatThrownBy(() -> Await.eventually("it answers", BRIEF, refused))
         .hasMessageContaining("not within")
         .hasCauseInstanceOf(IOException.class);
@@ -65,12 +66,12 @@ class AwaitTest {
 
   @Test
   void onlyAssertedGoesOnAfterAFailedAssertion() {
-    Callable<Boolean> third = () -> assertThat(looks.incrementAndGet()).isEqualTo(3) != null;
+    Callable<Boolean> third = () -> assertThat(checks.incrementAndGet()).isEqualTo(3) != null;
 
     assertThatThrownBy(() -> Await.eventually("third", Await.LIMIT, third))
         .isInstanceOf(AssertionError.class);
     Await.asserted(Await.LIMIT, third::call);
-    assertThat(looks).hasValue(3);
+    assertThat(checks).hasValue(3);
     assertThatThrownBy(() -> Await.asserted(BRIEF, third::call))
         .hasMessageContaining("expected: 3");
   }

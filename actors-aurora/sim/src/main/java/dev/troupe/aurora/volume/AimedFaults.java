@@ -17,7 +17,7 @@ final class AimedFaults implements Runnable {
   static final Duration DYING = Duration.ofMillis(90);
 
   /** Pages rot so seldom that one good copy stays, also beside a lost disk. */
-  private static final int MOST_DAMAGES = 2;
+  private static final int MAX_DAMAGES = 2;
 
   private final VolumeWorld world;
   private final Sim sim;
@@ -108,7 +108,7 @@ final class AimedFaults implements Runnable {
     Configuration now = world.configuration();
     List<Copy> members = now.group(now.layout().groupOf(page)).members();
     Copy copy = members.get(random.nextInt(members.size()));
-    if (damages < MOST_DAMAGES && world.store(copy.node()).damage(copy.id(), page, random)) {
+    if (damages < MAX_DAMAGES && world.store(copy.node()).damage(copy.id(), page, random)) {
       damages++;
       sim.trace("DAMAGE of page " + page + " in segment " + copy.id());
     }

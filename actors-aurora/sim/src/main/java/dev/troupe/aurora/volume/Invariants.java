@@ -109,8 +109,8 @@ final class Invariants {
     if (before != null) {
       require(ack.epoch() >= before.epoch(), "a segment stays fenced", ack);
       Long kept = ofGroup(ack.group()).floor(before.scl());
-      long least = ack.epoch() == before.epoch() ? before.scl() : kept == null ? 0 : kept;
-      require(ack.scl() >= least, "a segment keeps what it has acknowledged", before + " " + ack);
+      long min = ack.epoch() == before.epoch() ? before.scl() : kept == null ? 0 : kept;
+      require(ack.scl() >= min, "a segment keeps what it has acknowledged", before + " " + ack);
     }
     highestAck
         .computeIfAbsent(ack.group(), group -> new HashMap<>())

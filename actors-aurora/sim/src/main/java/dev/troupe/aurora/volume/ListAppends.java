@@ -151,10 +151,10 @@ final class ListAppends {
   CompletableFuture<List<List<Long>>> read(
       String node, List<Long> pages, boolean fresh, Duration held) {
     long atLeast = fresh ? seen : 0;
-    int life = sim.node(node).lives();
+    int incarnation = sim.node(node).lives();
     Function<Snapshot, CompletionStage<Result>> work =
         snapshot ->
-            after(held, node, life)
+            after(held, node, incarnation)
                 .thenCompose(now -> images(snapshot, pages))
                 .thenApply(images -> checked(snapshot, pages, images))
                 .whenComplete((result, failure) -> snapshot.close());
@@ -166,7 +166,7 @@ final class ListAppends {
         () -> false);
   }
 
-  private CompletionStage<Void> after(Duration wait, String node, int life) {
+  private CompletionStage<Void> after(Duration wait, String node, int incarnation) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     if (wait.isZero()) {
       over.complete(null);
@@ -174,7 +174,7 @@ final class ListAppends {
       sim.schedule(
           wait,
           () -> {
-            if (sim.node(node).lives() == life) {
+            if (sim.node(node).lives() == incarnation) {
               sim.node(node).tell((Runnable) () -> over.complete(null));
             }
           });

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class ShadowCommits {
   private static final long FIRST_PAGE = 100;
-  private static final int MOST_BLOCKS = 5;
+  private static final int MAX_BLOCKS = 5;
 
   private final VolumeWorld world;
   private final RandomGenerator random;
@@ -95,7 +95,7 @@ final class ShadowCommits {
 
   private ShadowCommit.Writes writesOn(List<Long> before) {
     long number = contents.size();
-    int size = 1 + random.nextInt(MOST_BLOCKS);
+    int size = 1 + random.nextInt(MAX_BLOCKS);
     BitSet written = new BitSet();
     List<Long> after = new ArrayList<>();
     for (int block = 0; block < size; block++) {
@@ -108,7 +108,7 @@ final class ShadowCommits {
   }
 
   private CompletionStage<Void> proceed(Volume volume, ShadowCommit plan, boolean mayAbandon) {
-    if (mayAbandon && plan.needsRoom() && random.nextInt(20) == 0) {
+    if (mayAbandon && plan.needsSpace() && random.nextInt(20) == 0) {
       plan.abandon();
     }
     return volume
@@ -136,7 +136,7 @@ final class ShadowCommits {
             LongStream.range(0, stored.size() / PAGE_BYTES)
                 .mapToObj(block -> pages.apply(stored.locate(block, pages))));
     long used =
-        LongStream.range(0, 2 * MOST_BLOCKS)
+        LongStream.range(0, 2 * MAX_BLOCKS)
             .mapToObj(i -> pages.apply(stored.page(i / 2, i % 2 == 1)))
             .filter(image -> !Arrays.equals(image, Change.ZEROS))
             .count();

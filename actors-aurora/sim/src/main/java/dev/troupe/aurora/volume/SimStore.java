@@ -22,7 +22,7 @@ final class SimStore {
   private final List<Consumer<NavigableMap<byte[], byte[]>>> unsynced = new ArrayList<>();
   private final TreeMap<byte[], byte[]> synced = new TreeMap<>(Arrays::compareUnsigned);
   private TreeMap<byte[], byte[]> rows = new TreeMap<>(synced);
-  boolean hasRoom = true;
+  boolean hasSpace = true;
 
   /** It fails with the node's disk, and calls back when it is closed. */
   Store open(SimNodeContext node, Runnable onClose) {
@@ -117,8 +117,8 @@ final class SimStore {
     }
 
     @Override
-    public boolean hasRoomToShrink() {
-      return hasRoom && !files.isFull();
+    public boolean hasSpaceToShrink() {
+      return hasSpace && !files.isFull();
     }
 
     @Override

@@ -76,7 +76,7 @@ final class VolumeWorld extends SimWorld {
 
   private final Map<String, SimStore> stores = new HashMap<>();
   private final Map<String, VolumeNode> running = new HashMap<>();
-  private final List<VolumeNode> lives = new ArrayList<>();
+  private final List<VolumeNode> incarnations = new ArrayList<>();
   private VolumeAdmin admin;
 
   /**
@@ -125,7 +125,7 @@ final class VolumeWorld extends SimWorld {
     } else {
       Supplier<Store> store = () -> stores.get(name).open(node, () -> onStorageFailed(name));
       running.put(name, new VolumeNode(host, store, root::spawn));
-      lives.add(running.get(name));
+      incarnations.add(running.get(name));
     }
     root.getChildren().forEach(root::watch); // else a crash would hide an end
   }
@@ -168,7 +168,7 @@ final class VolumeWorld extends SimWorld {
     return configuration().writer();
   }
 
-  /** Of the node's last life. */
+  /** Of the node's last incarnation. */
   State stateOf(String node) {
     return running.containsKey(node) ? running.get(node).volume().role().state() : State.ATTACHING;
   }
@@ -271,9 +271,9 @@ final class VolumeWorld extends SimWorld {
                         invariants.page(stored.page(), Long.MAX_VALUE)));
   }
 
-  /** Over all lives of all nodes. */
+  /** Over all incarnations of all nodes. */
   long sum(ToLongFunction<VolumeCounters> counter) {
-    return lives.stream().map(VolumeNode::counters).mapToLong(counter).sum();
+    return incarnations.stream().map(VolumeNode::counters).mapToLong(counter).sum();
   }
 
   @Override

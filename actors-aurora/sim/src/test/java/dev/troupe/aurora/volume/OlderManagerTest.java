@@ -92,11 +92,11 @@ class OlderManagerTest extends Scripted {
   void aConfigurationThatCameWhileTheDisksWereFullIsSavedLater() {
     start(3, "");
     JournalCopy journal = new JournalCopy(manager());
-    world.nodes.forEach(node -> world.store(node).hasRoom = false);
+    world.nodes.forEach(node -> world.store(node).hasSpace = false);
     sim.runFor(Duration.ofMillis(200));
     await(world.order(admin -> admin.drain("elsewhere")));
     sim.runFor(Duration.ofMillis(200));
-    world.nodes.forEach(node -> world.store(node).hasRoom = true);
+    world.nodes.forEach(node -> world.store(node).hasSpace = true);
     sim.runFor(Duration.ofMillis(200));
 
     crash(world.nodes);

@@ -201,15 +201,15 @@ class QuorumTest extends Scripted {
     write(1, PAGES);
     String writer = world.writer();
 
-    world.store(writer).hasRoom = false;
+    world.store(writer).hasSpace = false;
     sim.runFor(Duration.ofMillis(200));
     write(2, 0);
-    world.store(replicas().get(0)).hasRoom = false;
+    world.store(replicas().get(0)).hasSpace = false;
     world.awaitStatus("read only", status -> status.writerState() == WriterState.READ_ONLY);
 
     assertThat(failure(world.on(writer, Volume::begin))).isEqualTo(Reason.NO_QUORUM);
     world.nodes.forEach(node -> assertThat(read(node, 0, 0, 1)).containsExactly(2, 1));
-    world.store(writer).hasRoom = true;
+    world.store(writer).hasSpace = true;
     assertThat(read(writer, write(3, 0), 0)).containsExactly(3);
   }
 }

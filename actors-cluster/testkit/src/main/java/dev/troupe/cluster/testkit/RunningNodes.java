@@ -32,9 +32,9 @@ import org.apache.pekko.cluster.Cluster;
 /** The nodes of one run of a {@link TroupeCluster}, and the cuts between them. */
 final class RunningNodes {
   /** A relay takes three threads for each connection. */
-  private static final int MOST_RELAYED = 7;
+  private static final int MAX_RELAYED = 7;
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(20);
   private static final Duration PORTS_LIMIT = Duration.ofSeconds(10);
 
   private record Cut(String from, String to) {}
@@ -71,7 +71,7 @@ final class RunningNodes {
     limit =
         Duration.ofMillis(
             Math.round(kit.getDuration("limit").toMillis() * kit.getDouble("time-factor")));
-    boolean many = names.size() > MOST_RELAYED;
+    boolean many = names.size() > MAX_RELAYED;
     relayed = !many;
     folder = temporaryFolder();
     RealCluster.Builder builder =
@@ -113,7 +113,7 @@ final class RunningNodes {
   RealCluster relayed() {
     if (!relayed) {
       throw new IllegalStateException(
-          "slow and lossy links need at most %s nodes".formatted(MOST_RELAYED));
+          "slow and lossy links need at most %s nodes".formatted(MAX_RELAYED));
     }
     return cluster;
   }
@@ -178,7 +178,7 @@ final class RunningNodes {
     long start = System.nanoTime();
     for (int port : configs.ports(name)) {
       while (!isFree(port) && System.nanoTime() - start < PORTS_LIMIT.toNanos()) {
-        LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        LockSupport.parkNanos(CHECK_AGAIN.toNanos());
       }
     }
   }
@@ -205,7 +205,7 @@ final class RunningNodes {
   private void downThoseThatEnded() {
     List<RealNode> ended = cluster.nodes().stream().filter(node -> !node.isUp()).toList();
     for (RealNode node : up().toList()) {
-      // The typed API passes a Down on later, when it may hit the next life at that address.
+      // The typed API passes a Down on later, when it may hit the next incarnation at that address.
       Cluster view = Cluster.get(node.system());
       for (var member : view.state().getMembers()) {
         if (ended.stream().anyMatch(gone -> gone.address().equals(member.address()))) {
@@ -253,16 +253,16 @@ final class RunningNodes {
     return ClusterNode.get(cluster.node(name).system()).masters().node("");
   }
 
-  private <T> T await(String failure, Supplier<Optional<T>> look) {
+  private <T> T await(String failure, Supplier<Optional<T>> check) {
     long start = System.nanoTime();
-    for (Optional<T> found = look.get(); ; found = look.get()) {
+    for (Optional<T> found = check.get(); ; found = check.get()) {
       if (found.isPresent()) {
         return found.get();
       }
       if (System.nanoTime() - start > limit.toNanos() || Thread.currentThread().isInterrupted()) {
         throw new AssertionError(failure + " after " + limit.toSeconds() + " s");
       }
-      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+      LockSupport.parkNanos(CHECK_AGAIN.toNanos());
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Shows a Petal server only the room that the node's budget gives to it. */
+/** Shows a Petal server only the space that the node's budget gives to it. */
 record BudgetedStore(BlockStore store, DiskAccount account, long keptFree) implements BlockStore {
 
   /** Files stop growing at kept-free. No cap takes the lower half of that, which deletions need. */

@@ -23,7 +23,7 @@ record AttributeRequests(Vfs vfs, Replies replies, Structs structs, FileRequests
   private static final int KILL_SUIDGID = 1 << 11;
 
   /** Times are clamped, as on other file systems. These still fit into milliseconds. */
-  private static final long MOST_SECONDS = 1L << 52;
+  private static final long MAX_SECONDS = 1L << 52;
 
   void get(Request in) {
     replies.answer(in, vfs.getAttributes(in.node()), structs::attributes);
@@ -67,6 +67,6 @@ record AttributeRequests(Vfs vfs, Replies replies, Structs structs, FileRequests
   private static Instant time(long seconds, int nanos, boolean now) {
     return now
         ? Vfs.NOW
-        : Instant.ofEpochSecond(Math.max(-MOST_SECONDS, Math.min(MOST_SECONDS, seconds)), nanos);
+        : Instant.ofEpochSecond(Math.max(-MAX_SECONDS, Math.min(MAX_SECONDS, seconds)), nanos);
   }
 }

@@ -11,7 +11,7 @@ final class Handshake {
   private static final int MINOR = 39;
 
   /** Linux 4.2; from there on the structures have their present sizes. */
-  private static final int LEAST_MINOR = 23;
+  private static final int MIN_MINOR = 23;
 
   private static final int POSIX_LOCKS = 1 << 1;
   private static final int ATOMIC_O_TRUNC = 1 << 3;
@@ -41,7 +41,7 @@ final class Handshake {
 
   /** A snapshot can store no locks, so there the kernel keeps them. */
   static ByteBuffer answer(Request init, boolean snapshot, Consumer<String> log) {
-    if (init.int32() != MAJOR || init.int32() < LEAST_MINOR) {
+    if (init.int32() != MAJOR || init.int32() < MIN_MINOR) {
       throw init.refusal(Errno.EPROTO, "a mount needs Linux 4.2 or newer");
     }
     int readAhead = init.int32();

@@ -27,7 +27,7 @@ public final class MountPoint {
       Pattern.compile(SOURCE + "(\\d{1,9}) (\\S+) fuse\\.troupe (?:.*,user_id=(\\d+))?.*");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
-  private static final int MOST_LINKS = 40;
+  private static final int MAX_LINKS = 40;
 
   /** The state of a folder. A mount is unresponsive while it is frozen, or its cluster is away. */
   public enum State {
@@ -59,7 +59,7 @@ public final class MountPoint {
   public static MountPoint of(Path given) throws IOException {
     requireHelper(System.getProperty("os.name"), System.getenv().getOrDefault("PATH", ""));
     Path path = given.toAbsolutePath();
-    for (int links = 0; links < MOST_LINKS && path.getParent() != null; links++) {
+    for (int links = 0; links < MAX_LINKS && path.getParent() != null; links++) {
       path = path.getParent().toRealPath().resolve(path.getFileName()).normalize();
       if (new MountPoint(path).process().isPresent() || !Files.isSymbolicLink(path)) {
         break;

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
  *
  * <p>A round holds new reads of pages back, and invalidates the ranges between them. A later read
  * may lock a page for which the invalidation then waits. So a round that stalls serves the reads,
- * and another round follows with more patience.
+ * and another round follows with more time.
  */
 final class PageRecaller {
   /** Lets a program use the page that it has just got, or two mounts might never get on. */
   private static final long PAUSE_MILLIS = 5;
 
-  private static final long FIRST_PATIENCE_MILLIS = 20;
-  private static final long MOST_PATIENCE_MILLIS = 10_000;
+  private static final long FIRST_TIMEOUT_MILLIS = 20;
+  private static final long MAX_TIMEOUT_MILLIS = 10_000;
 
   private record Read(long from, long to, Runnable serve) {}
 
@@ -38,7 +38,7 @@ final class PageRecaller {
   private final Map<Long, VfsCall<Void>> recalls = new HashMap<>();
   private final Map<Long, List<Read>> held = new HashMap<>();
 
-  /** The files of which the kernel has written a page since the last look. */
+  /** The files of which the kernel has written a page since the last check. */
   private final Set<Long> progressing = new HashSet<>();
 
   PageRecaller(Consumer<ByteBuffer> notifier) {
@@ -64,20 +64,20 @@ final class PageRecaller {
   }
 
   private void run(long node, VfsCall<Void> done) {
-    long patience = FIRST_PATIENCE_MILLIS;
-    while (!dropsAll(node, patience)) {
-      patience = Math.min(2 * patience, MOST_PATIENCE_MILLIS);
+    long timeout = FIRST_TIMEOUT_MILLIS;
+    while (!dropsAll(node, timeout)) {
+      timeout = Math.min(2 * timeout, MAX_TIMEOUT_MILLIS);
     }
     done.start((nothing, failure) -> end(node).forEach(read -> read.serve().run()));
   }
 
-  private boolean dropsAll(long node, long patience) {
+  private boolean dropsAll(long node, long timeout) {
     hold(node);
     LockSupport.parkNanos(MILLISECONDS.toNanos(PAUSE_MILLIS));
     List<ByteBuffer> messages = invalidations(node);
     CompletableFuture<Void> sent =
         CompletableFuture.runAsync(() -> messages.forEach(notifier), sender);
-    while (!sent.thenApply(none -> true).completeOnTimeout(false, patience, MILLISECONDS).join()) {
+    while (!sent.thenApply(none -> true).completeOnTimeout(false, timeout, MILLISECONDS).join()) {
       if (mayWaitForRead(node)) {
         letGo(node).forEach(read -> read.serve().run());
         sent.join();

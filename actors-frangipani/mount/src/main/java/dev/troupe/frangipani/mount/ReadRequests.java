@@ -16,7 +16,7 @@ final class ReadRequests {
   private static final int READ_LOCKOWNER = 1 << 1;
 
   /** The extension may wait behind one for another file, whose pages wait for a workstation. */
-  private static final long MOST_EXTENSION_SECONDS = 2;
+  private static final long MAX_EXTENSION_SECONDS = 2;
 
   private record Read(Request request, OpenFile file, long offset, int size) {}
 
@@ -42,7 +42,7 @@ final class ReadRequests {
     if (Request.has(in.int32(), READ_LOCKOWNER)) {
       replies.start(
           in,
-          vfs.read(read.file(), read.offset(), () -> room(read)),
+          vfs.read(read.file(), read.offset(), () -> space(read)),
           (nothing, failure) -> end(read, failure, notifications.extension(in.node()), () -> {}));
       return;
     }
@@ -58,7 +58,7 @@ final class ReadRequests {
     long node = read.request().node();
     replies.start(
         read.request(),
-        vfs.readPages(read.file(), read.offset(), () -> room(read)),
+        vfs.readPages(read.file(), read.offset(), () -> space(read)),
         (nothing, failure) -> {
           if (failure != null && failure.reason() == Reason.TIMED_OUT) {
             readPages(read);
@@ -73,7 +73,7 @@ final class ReadRequests {
         });
   }
 
-  private ByteBuffer room(Read read) {
+  private ByteBuffer space(Read read) {
     return results.limit(Replies.HEADER + read.size()).position(Replies.HEADER);
   }
 
@@ -94,7 +94,7 @@ final class ReadRequests {
               .get()
               .done()
               .copy()
-              .completeOnTimeout(null, MOST_EXTENSION_SECONDS, TimeUnit.SECONDS)
+              .completeOnTimeout(null, MAX_EXTENSION_SECONDS, TimeUnit.SECONDS)
               .thenRun(() -> replies.reply(read.request(), 0, kept))
               .thenRun(then);
     }

@@ -16,17 +16,17 @@ record XattrRequests(XattrCalls calls, Replies replies) {
   private static final int XATTR_REPLACE = 2;
 
   void get(Request in) {
-    int room = in.size();
+    int space = in.size();
     replies.answer(
         in,
         calls.get(in.node(), in.skip(4).name()),
-        (out, value) -> put(in, room, value.toArrayUnsafe(), out));
+        (out, value) -> put(in, space, value.toArrayUnsafe(), out));
   }
 
   void list(Request in) {
-    int room = in.size();
+    int space = in.size();
     replies.answer(
-        in, calls.list(in.node(), in.user()), (out, names) -> put(in, room, joined(names), out));
+        in, calls.list(in.node(), in.user()), (out, names) -> put(in, space, joined(names), out));
   }
 
   void set(Request in) {
@@ -46,11 +46,11 @@ record XattrRequests(XattrCalls calls, Replies replies) {
     return NameBytes.encode(names.stream().map(name -> name + '\0').collect(Collectors.joining()));
   }
 
-  /** A caller without room asks for the size. */
-  private static void put(Request in, int room, byte[] answer, ByteBuffer out) {
-    if (room == 0) {
+  /** A caller without space asks for the size. */
+  private static void put(Request in, int space, byte[] answer, ByteBuffer out) {
+    if (space == 0) {
       out.putInt(answer.length).putInt(0);
-    } else if (answer.length > room) {
+    } else if (answer.length > space) {
       throw in.refusal(Errno.ERANGE, "the caller's buffer is too short");
     } else {
       out.put(answer);

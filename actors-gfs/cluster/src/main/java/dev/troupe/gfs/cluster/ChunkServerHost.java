@@ -60,7 +60,7 @@ final class ChunkServerHost {
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   /** Files that each of several disks may keep open, however many disks there are. */
-  private static final int LEAST_OPEN = 16;
+  private static final int MIN_OPEN = 16;
 
   private final ClusterNode node;
   private final ActorRef<ChunkServer.Command> server;
@@ -103,11 +103,11 @@ final class ChunkServerHost {
     files.measureBy(
         () -> {
           account.recount();
-          return account.roomInBytes() + keptFree; // The chunkserver subtracts it again.
+          return account.spaceInBytes() + keptFree; // The chunkserver subtracts it again.
         },
         () -> {
           account.measure();
-          return account.roomInInodes().orElse(Long.MAX_VALUE);
+          return account.spaceInInodes().orElse(Long.MAX_VALUE);
         });
   }
 
@@ -137,7 +137,7 @@ final class ChunkServerHost {
     if (paths.equals(List.of(usual))) {
       return Map.of(usual.toString(), FolderFiles.of(usual, settings.openFiles()));
     }
-    int open = Math.max(LEAST_OPEN, settings.openFiles() / paths.size());
+    int open = Math.max(MIN_OPEN, settings.openFiles() / paths.size());
     Map<String, FolderFiles> folders = new LinkedHashMap<>();
     for (Path path : paths) {
       folders.put(path.toString(), FolderFiles.locked(path, open, it -> lock(it, usual)));

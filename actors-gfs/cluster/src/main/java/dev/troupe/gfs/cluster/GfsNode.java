@@ -86,10 +86,8 @@ public final class GfsNode implements Extension {
   /** The roles by which a member tells how many files it can hold as the master. */
   @InternalApi
   public static List<String> filesRoles(GfsSettings settings) {
-    String most = MasterHost.FILES + settings.master().files();
-    return settings.names().filesFollowHeap()
-        ? List.of(MasterHost.FILES_AUTO, most)
-        : List.of(most);
+    String max = MasterHost.FILES + settings.master().files();
+    return settings.names().filesFollowHeap() ? List.of(MasterHost.FILES_AUTO, max) : List.of(max);
   }
 
   private void hint() {

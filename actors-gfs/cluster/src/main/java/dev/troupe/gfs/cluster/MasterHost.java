@@ -79,8 +79,8 @@ final class MasterHost implements Peers {
         .forEach(role -> noteFiles(other, Integer.parseInt(role.substring(FILES.length()))));
   }
 
-  private void noteFiles(Directory.Node other, int most) {
-    files.put(other.name(), most);
+  private void noteFiles(Directory.Node other, int max) {
+    files.put(other.name(), max);
     if (other.roles().contains(FILES_AUTO)) {
       withFixedFiles.remove(other.name());
     } else {

@@ -35,8 +35,8 @@ public record Generator(Random random) {
     return random.nextInt(bound);
   }
 
-  public byte[] bytes(int most) {
-    byte[] bytes = new byte[below(most + 1)];
+  public byte[] bytes(int max) {
+    byte[] bytes = new byte[below(max + 1)];
     random.nextBytes(bytes);
     return bytes;
   }

@@ -89,8 +89,8 @@ class MultipartTest {
   void partsAndCopiesCountTowardsTheQuotaOfTheirKey() {
     ports.put("small", "x");
     int replicas = ports.gfs().stat(ports.path("small")).toCompletableFuture().join().replication();
-    long room = (PART + 1001L) * replicas;
-    ports.gfs().setQuota("/" + ports.bucket, room, Quota.NONE).toCompletableFuture().join();
+    long space = (PART + 1001L) * replicas;
+    ports.gfs().setQuota("/" + ports.bucket, space, Quota.NONE).toCompletableFuture().join();
     start("a");
     CompletedPart first = part(ports.s3, 1, 0, PART);
 

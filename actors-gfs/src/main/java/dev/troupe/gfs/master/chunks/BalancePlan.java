@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Plans moves of replicas, by how full the chunkservers will be after those that have begun (§4.3).
- * A chunkserver's share is the part of all bytes that its room is of all room.
+ * A chunkserver's share is the part of all bytes that its space is of all space.
  *
  * <p>Replicas go from those with more than their share to those with less. But a whole rack may be
  * above or below, since no chunk may lose a rack, and a few large chunks may be all that is above.
@@ -21,7 +21,7 @@ final class BalancePlan {
   /** One chunkserver. */
   static final class Share {
     final Server server;
-    private final double room;
+    private final double space;
     private final double fair;
     private final double tolerance;
     private long used;
@@ -32,16 +32,16 @@ final class BalancePlan {
     /** A move to it has failed, so it gets no more by this plan. */
     boolean failed;
 
-    private Share(Server server, double mean, int percent, long leastBytes) {
+    private Share(Server server, double mean, int percent, long minBytes) {
       this.server = server;
-      this.room = room(server);
-      this.fair = mean * room;
-      this.tolerance = Math.max((double) leastBytes, fair * percent / 100);
+      this.space = space(server);
+      this.fair = mean * space;
+      this.tolerance = Math.max((double) minBytes, fair * percent / 100);
       this.used = server.usedBytes;
     }
 
     double fullness() {
-      return used / room;
+      return used / space;
     }
 
     private double excess() {
@@ -67,13 +67,13 @@ final class BalancePlan {
 
   /**
    * @param percent of its share that a chunkserver may have more or less
-   * @param leastBytes that it may have more or less in any case
+   * @param minBytes that it may have more or less in any case
    */
-  BalancePlan(List<Server> servers, int percent, long leastBytes) {
+  BalancePlan(List<Server> servers, int percent, long minBytes) {
     double used = servers.stream().mapToDouble(server -> server.usedBytes).sum();
-    double mean = used / servers.stream().mapToDouble(BalancePlan::room).sum();
+    double mean = used / servers.stream().mapToDouble(BalancePlan::space).sum();
     for (Server server : servers) {
-      Share share = new Share(server, mean, percent, leastBytes);
+      Share share = new Share(server, mean, percent, minBytes);
       all.add(share);
       byNode.put(server.node(), share);
     }
@@ -83,7 +83,7 @@ final class BalancePlan {
     oneHasTooLittle = all.stream().anyMatch(Share::hasTooLittle);
   }
 
-  private static double room(Server server) {
+  private static double space(Server server) {
     return Math.max(1.0, (double) server.usedBytes + server.freeBytes);
   }
 
@@ -123,7 +123,7 @@ final class BalancePlan {
    * @param good the chunk's holders, {@code from} among them
    */
   static boolean helps(Share from, Share to, long bytes, List<Server> good) {
-    double step = bytes / from.room + bytes / to.room;
+    double step = bytes / from.space + bytes / to.space;
     boolean withinRack = from.server.rack.equals(to.server.rack);
     return (to.hasTooLittle() || (from.hasTooMuch() && (withinRack || to.excess() < 0)))
         && from.fullness() - to.fullness() >= 0.75 * step

@@ -82,7 +82,7 @@ final class BalanceRound {
     List<Share> targets = plan.targets();
     left = tries;
     for (int i = turn.state().chunks().size() + 1; i > 0 && left > 0; i--) {
-      if (!chunks.hasRoom() || isExhausted(turn)) {
+      if (!chunks.hasSpace() || isExhausted(turn)) {
         return;
       }
       if (progress.next.isEmpty()) {
@@ -90,7 +90,7 @@ final class BalanceRound {
       } else {
         ChunkEntry chunk = turn.state().chunk(progress.next.remove());
         left -= chunk == null ? 0 : turn.state().references(chunk.handle()) - 1;
-        boolean helps = chunk != null && look(turn, chunk, targets);
+        boolean helps = chunk != null && check(turn, chunk, targets);
         progress.inVain = helps ? 0 : progress.inVain + 1;
         if (helps && targets.stream().noneMatch(this::isFree)) {
           return;
@@ -105,7 +105,7 @@ final class BalanceRound {
   }
 
   /** Returns whether the chunk moves, or might if its chunkservers were not busy. */
-  private boolean look(Turn turn, ChunkEntry chunk, List<Share> targets) {
+  private boolean check(Turn turn, ChunkEntry chunk, List<Share> targets) {
     List<Server> good = servers.withGood(chunk);
     List<Share> sources = new ArrayList<>();
     good.stream().map(plan::of).filter(plan::mayGive).forEach(sources::add);

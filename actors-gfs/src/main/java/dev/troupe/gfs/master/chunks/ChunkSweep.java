@@ -15,7 +15,7 @@ public final class ChunkSweep {
   /** Parts in a tick, where somebody waits for the result: ten million chunks take a minute. */
   static final int HURRIED = 10;
 
-  private static final int LEAST = 100;
+  private static final int MIN = 100;
   private static final int SLOW_TICKS = 100;
 
   private final TableSweep sweep = new TableSweep(PART);
@@ -29,13 +29,13 @@ public final class ChunkSweep {
   }
 
   /** The same, with so many chunks at most. */
-  List<ChunkEntry> next(Metadata state, int most) {
-    return sweep.next(state.chunks(), ChunkTable::references, most);
+  List<ChunkEntry> next(Metadata state, int max) {
+    return sweep.next(state.chunks(), ChunkTable::references, max);
   }
 
   /** The part for a tick where nobody waits, so that an idle master does not go round and round. */
   static int slowPart(Metadata state) {
-    return Math.max(LEAST, Math.min(PART, state.chunks().size() / SLOW_TICKS));
+    return Math.max(MIN, Math.min(PART, state.chunks().size() / SLOW_TICKS));
   }
 
   boolean isAtEnd() {

@@ -32,7 +32,7 @@ public final class Copies {
   private static final int RECHECKED = 1_000;
 
   /** Chunks whose holders are logged in one tick, so that clients hardly wait for it. */
-  private static final int MOST_LEARNED = 500;
+  private static final int MAX_LEARNED = 500;
 
   /** Before a chunk whose copy may have failed is tried again. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
@@ -109,7 +109,7 @@ public final class Copies {
     repairWaits = false;
     if (!locations.takesFirstReports(turn)) {
       sweep(turn);
-      underReplicated.recheck(RECHECKED, handle -> look(turn, handle));
+      underReplicated.recheck(RECHECKED, handle -> check(turn, handle));
     }
     goOn(turn, TRIES_IN_A_TICK);
   }
@@ -118,7 +118,7 @@ public final class Copies {
     int parts = hurries && !locations.hasJustBegun(turn) ? ChunkSweep.HURRIED : 1;
     int part = hurries ? ChunkSweep.PART : ChunkSweep.slowPart(turn.state());
     for (int i = 0; i < parts; i++) {
-      sweep.next(turn.state(), part).forEach(chunk -> look(turn, chunk));
+      sweep.next(turn.state(), part).forEach(chunk -> check(turn, chunk));
       if (sweep.isAtEnd()) {
         underReplicated.isWhole();
         hurries = false;
@@ -128,23 +128,23 @@ public final class Copies {
   }
 
   /** Counts a chunk, and notes what it needs. */
-  public void look(Turn turn, long handle) {
+  public void check(Turn turn, long handle) {
     ChunkEntry chunk = turn.state().chunk(handle);
     if (chunk == null) {
       underReplicated.forget(handle);
     } else {
-      look(turn, chunk);
+      check(turn, chunk);
     }
   }
 
-  private void look(Turn turn, ChunkEntry chunk) {
+  private void check(Turn turn, ChunkEntry chunk) {
     FileEntry file = turn.state().names().file(chunk.fileId());
     if (chunk.isNew() || file.isDeleted()) {
       underReplicated.forget(chunk.handle());
       return;
     }
     List<Server> good = servers.withGood(chunk);
-    if (learned < MOST_LEARNED && locations.learn(turn, chunk, file, good)) {
+    if (learned < MAX_LEARNED && locations.learn(turn, chunk, file, good)) {
       learned++;
     }
     underReplicated.count(turn, chunk, file, good, locations);
@@ -188,7 +188,7 @@ public final class Copies {
   private void goOn(Turn turn, Need need, HandleSet handles, int tries) {
     int placing = 1 + servers.all().size() / 16; // Looks at every chunkserver.
     int left = tries;
-    for (int i = handles.size(); i > 0 && left > 0 && chunks.hasRoom(); i--) {
+    for (int i = handles.size(); i > 0 && left > 0 && chunks.hasSpace(); i--) {
       long handle = handles.next();
       Tried tried = begin(turn, turn.state().chunk(handle));
       boolean waits = tried == Tried.HOLDERS_BUSY || tried == Tried.JOINERS_BUSY;

@@ -32,11 +32,11 @@ public final class Garbage {
     int part = ChunkSweep.slowPart(turn.state());
     List<Long> handles = servers.handlesAfter(swept, part);
     swept = handles.size() < part ? Long.MIN_VALUE : handles.get(handles.size() - 1);
-    handles.forEach(handle -> look(turn, handle));
+    handles.forEach(handle -> check(turn, handle));
   }
 
   /** Has those replicas of a chunk deleted that nobody needs. */
-  public void look(Turn turn, long handle) {
+  public void check(Turn turn, long handle) {
     Metadata state = turn.state();
     ChunkEntry chunk = ChunkTable.versions(state.names().tables(), handle);
     List<Server> holders = servers.holders(handle);

@@ -28,9 +28,9 @@ public final class GarbageRules {
     return millis - name.millis() >= settings.names().keepDeleted().toMillis();
   }
 
-  /** Whether too few chunkservers have room for a new chunk, or soon will. */
-  public static boolean lackRoom(Collection<Server> servers, GfsSettings settings) {
-    // One that has sent no heartbeat yet seems to have neither data nor room.
+  /** Whether too few chunkservers have space for a new chunk, or soon will. */
+  public static boolean lackSpace(Collection<Server> servers, GfsSettings settings) {
+    // One that has sent no heartbeat yet seems to have neither data nor space.
     long full =
         servers.stream().filter(one -> one.usedBytes > 0 && isNearlyFull(one, settings)).count();
     return servers.size() - full < Math.min(servers.size(), settings.replication());

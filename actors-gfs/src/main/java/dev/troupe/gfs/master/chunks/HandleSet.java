@@ -80,12 +80,12 @@ final class HandleSet {
     next = Long.MIN_VALUE;
   }
 
-  private Long from(long least) {
-    long rest = words.getOrDefault(least >> SHIFT, 0L) & -bit(least);
+  private Long from(long min) {
+    long rest = words.getOrDefault(min >> SHIFT, 0L) & -bit(min);
     if (rest != 0) {
-      return lowest(least >> SHIFT, rest);
+      return lowest(min >> SHIFT, rest);
     }
-    Map.Entry<Long, Long> higher = words.higherEntry(least >> SHIFT);
+    Map.Entry<Long, Long> higher = words.higherEntry(min >> SHIFT);
     return higher == null ? null : lowest(higher.getKey(), higher.getValue());
   }
 

@@ -203,7 +203,7 @@ public final class Leases {
       return new Refused(ask.id(), Refusal.NOT_YET, "not all chunkservers have registered yet");
     }
     return chunk.isNew()
-        ? new Refused(ask.id(), Refusal.NO_ROOM, servers.whyNoRoom())
+        ? new Refused(ask.id(), Refusal.NO_ROOM, servers.whyNoSpace())
         : new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver that has the chunk answers");
   }
 

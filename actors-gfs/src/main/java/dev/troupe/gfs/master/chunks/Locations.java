@@ -25,11 +25,11 @@ public final class Locations {
   private long tickNanos;
   private long awaitsUntilNanos;
 
-  /** Until when the first registrations of this life of the master count as under way. */
+  /** Until when the first registrations of this incarnation of the master count as under way. */
   private long reportsUntilNanos;
 
   /**
-   * @param sinceNanos when this life of the master began
+   * @param sinceNanos when this incarnation of the master began
    */
   public Locations(
       GfsSettings settings, Servers servers, ExpectedServers expectedServers, long sinceNanos) {

@@ -16,25 +16,25 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Keeps one life of the master from using a handle, file id or version again. Its log may be an
- * older copy, and the chunkservers and clients that know later numbers may be away. So no life just
- * counts on.
+ * Keeps one incarnation of the master from using a handle, file id or version again. Its log may be
+ * an older copy, and the chunkservers and clients that know later numbers may be away. So no
+ * incarnation just counts on.
  */
 public final class Numbering {
 
-  /** A life skips up to a millionth of the numbers that are left, so they never run out. */
+  /** An incarnation skips up to a millionth of the numbers that are left, so they never run out. */
   private static final int SKIPPED_SHARE = 1 << 20;
 
   /** On average no chunk gets new versions as fast. */
   private static final int MILLIS_PER_VERSION = 16;
 
-  /** Leaves room in the 40 bits of {@link ReplicaPage}, whatever the clock says. */
-  private static final long MOST_BY_CLOCK = 1L << 39;
+  /** Leaves space in the 40 bits of {@link ReplicaPage}, whatever the clock says. */
+  private static final long MAX_BY_CLOCK = 1L << 39;
 
   private final Servers servers;
   private final RandomGenerator random;
 
-  /** Of this life; above all handles until it has one. */
+  /** Of this incarnation; above all handles until it has one. */
   private long firstHandle = Long.MAX_VALUE;
 
   public Numbering(Servers servers, RandomGenerator random) {
@@ -70,8 +70,9 @@ public final class Numbering {
   }
 
   /**
-   * A version above those of all reported replicas. Replicas of an earlier life's records may also
-   * have other bytes under a version that nobody has reported, and only the clock is above that.
+   * A version above those of all reported replicas. Replicas of an earlier incarnation's records
+   * may also have other bytes under a version that nobody has reported, and only the clock is above
+   * that.
    */
   long nextVersion(Turn turn, ChunkEntry chunk, FileEntry file) {
     long highest = chunk.raised();
@@ -79,7 +80,7 @@ public final class Numbering {
       highest = Math.max(highest, holder.replica(chunk.handle()).version());
     }
     if (chunk.handle() < firstHandle && takesRecords(file, chunk)) {
-      highest = Math.max(highest, Math.min(MOST_BY_CLOCK, turn.millis() / MILLIS_PER_VERSION));
+      highest = Math.max(highest, Math.min(MAX_BY_CLOCK, turn.millis() / MILLIS_PER_VERSION));
     }
     return highest + 1;
   }

@@ -25,7 +25,7 @@ public final class PlacementRules {
    * @param candidates that are alive and do not have the chunk
    * @param racks of the replicas that there are already
    * @param chunkSize what a replica may take
-   * @return up to {@code count}; fewer if there are no more with room
+   * @return up to {@code count}; fewer if there are no more with space
    */
   public static List<Server> choose(
       List<Server> candidates,
@@ -39,21 +39,21 @@ public final class PlacementRules {
   /**
    * The same for copies.
    *
-   * @param mostCopies a chunkserver that is busy with so many comes after the others of its rack
+   * @param maxCopies a chunkserver that is busy with so many comes after the others of its rack
    */
   static List<Server> choose(
       List<Server> candidates,
       Set<String> racks,
       int count,
       long chunkSize,
-      int mostCopies,
+      int maxCopies,
       RandomGenerator random) {
     List<Server> free = new ArrayList<>(candidates);
     free.removeIf(server -> server.draining || server.freeBytes < chunkSize);
     Set<String> used = new HashSet<>(racks);
     List<Server> chosen = new ArrayList<>();
     while (chosen.size() < count && !free.isEmpty()) {
-      Server next = best(free, used, mostCopies, random);
+      Server next = best(free, used, maxCopies, random);
       free.remove(next);
       used.add(next.rack);
       chosen.add(next);
@@ -62,20 +62,20 @@ public final class PlacementRules {
   }
 
   private static Server best(
-      List<Server> free, Set<String> used, int mostCopies, RandomGenerator random) {
+      List<Server> free, Set<String> used, int maxCopies, RandomGenerator random) {
     List<Server> best = new ArrayList<>();
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     for (Server server : free) {
       long cost =
           (used.contains(server.rack) ? SAME_RACK : 0)
-              + (server.copies >= mostCopies ? BUSY : 0)
+              + (server.copies >= maxCopies ? BUSY : 0)
               + (server.isShortOfReplicas() ? NEARLY_FULL : 0)
               + load(server);
-      if (cost < least) {
-        least = cost;
+      if (cost < min) {
+        min = cost;
         best.clear();
       }
-      if (cost == least) {
+      if (cost == min) {
         best.add(server);
       }
     }

@@ -55,7 +55,7 @@ final class ReReplicationRules {
    *
    * @param holders chunkservers that have any replica
    * @param alive chunkservers that are not suspected
-   * @param mostCopies that a chunkserver takes part in
+   * @param maxCopies that a chunkserver takes part in
    */
   static List<Server> joiners(
       long chunkSize,
@@ -63,19 +63,19 @@ final class ReReplicationRules {
       List<Server> holders,
       List<Server> alive,
       int missing,
-      int mostCopies,
+      int maxCopies,
       RandomGenerator random) {
     List<Server> empty = new ArrayList<>(alive);
     empty.removeIf(server -> holders.contains(server) || !server.takesReplicas());
     Set<String> racks = new TreeSet<>();
     good.forEach(server -> racks.add(server.rack));
     List<Server> chosen =
-        PlacementRules.choose(empty, racks, missing, chunkSize, mostCopies, random);
+        PlacementRules.choose(empty, racks, missing, chunkSize, maxCopies, random);
     List<Server> bad = new ArrayList<>(holders);
     bad.removeIf(server -> good.contains(server) || !alive.contains(server));
     chosen.forEach(server -> racks.add(server.rack));
     chosen.addAll(
-        PlacementRules.choose(bad, racks, missing - chosen.size(), chunkSize, mostCopies, random));
+        PlacementRules.choose(bad, racks, missing - chosen.size(), chunkSize, maxCopies, random));
     return chosen;
   }
 

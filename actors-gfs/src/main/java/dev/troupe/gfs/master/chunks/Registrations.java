@@ -45,7 +45,7 @@ public final class Registrations {
 
     int round;
     long after = Long.MIN_VALUE;
-    int most = GfsLimits.FEW_REPLICAS;
+    int max = GfsLimits.FEW_REPLICAS;
     long askedNanos;
     long heardNanos;
 
@@ -73,9 +73,9 @@ public final class Registrations {
   }
 
   public void register(Turn turn, Register part) {
-    Server known = servers.get(part.server().node(), part.life());
+    Server known = servers.get(part.server().node(), part.incarnation());
     if (part.part() < 0 && known != null && -part.part() <= known.round) {
-      turn.send(known.address, new Registered(self, known.life));
+      turn.send(known.address, new Registered(self, known.incarnation));
       return;
     }
     Joining one = part.part() < 0 || (part.part() == 0 && part.last()) ? begin(part, known) : null;
@@ -91,19 +91,19 @@ public final class Registrations {
     askMore(turn);
   }
 
-  /** Null unless this very life registers. */
-  private Joining get(String node, long life) {
+  /** Null unless this very incarnation registers. */
+  private Joining get(String node, long incarnation) {
     Joining one = joining.get(node);
-    return one == null || one.server.life != life ? null : one;
+    return one == null || one.server.incarnation != incarnation ? null : one;
   }
 
-  /** A registration may come again and late: it adds to what this life has told since. */
+  /** A registration may come again and late: it adds to what this incarnation has told since. */
   private Joining begin(Register part, Server known) {
     String node = part.server().node();
-    if (get(node, part.life()) == null) {
+    if (get(node, part.incarnation()) == null) {
       end(joining.get(node));
       Server server =
-          known == null ? servers.create(part.server(), part.life(), part.rack()) : known;
+          known == null ? servers.create(part.server(), part.incarnation(), part.rack()) : known;
       if (server != null) {
         joining.put(node, new Joining(server));
       }
@@ -121,18 +121,20 @@ public final class Registrations {
       waiting.add(one);
     }
     // Without an answer some chunkservers would send all their replicas unasked.
-    turn.send(one.server.address, new ReportWanted(self, one.server.life, one.round, one.after, 0));
+    turn.send(
+        one.server.address,
+        new ReportWanted(self, one.server.incarnation, one.round, one.after, 0));
   }
 
   public void report(Turn turn, Report part) {
-    Joining one = get(part.server(), part.life());
+    Joining one = get(part.server(), part.incarnation());
     if (one == null || part.round() != one.round || part.after() != one.after) {
       return;
     }
     one.heardNanos = turn.nanos();
     one.after = part.upTo();
     // Parts begin small, so that small clusters and simulations register as large ones do.
-    one.most = Math.min(GfsLimits.REPORT_PART, 4 * one.most);
+    one.max = Math.min(GfsLimits.REPORT_PART, 4 * one.max);
     boolean last = part.upTo() == Long.MAX_VALUE;
     if (last) {
       one.server.round = one.round;
@@ -178,7 +180,7 @@ public final class Registrations {
     }
     servers.changed(one.odd);
     end(one);
-    turn.send(server.address, new Registered(self, server.life));
+    turn.send(server.address, new Registered(self, server.incarnation));
   }
 
   /**
@@ -187,7 +189,7 @@ public final class Registrations {
    */
   private static ReplicaReport tornIfShort(
       Metadata state, ChunkEntry chunk, ReplicaReport replica) {
-    return replica.length() < state.names().file(chunk.fileId()).leastLength(chunk.index())
+    return replica.length() < state.names().file(chunk.fileId()).minLength(chunk.index())
         ? new ReplicaReport(replica.handle(), replica.version(), replica.length(), true)
         : replica;
   }
@@ -218,7 +220,7 @@ public final class Registrations {
     one.askedNanos = turn.nanos();
     turn.send(
         one.server.address,
-        new ReportWanted(self, one.server.life, one.round, one.after, one.most));
+        new ReportWanted(self, one.server.incarnation, one.round, one.after, one.max));
   }
 
   /** Who does not answer lets others go first, and is asked for the same part again. */
@@ -237,8 +239,8 @@ public final class Registrations {
     askMore(turn);
   }
 
-  /** The master has dropped this life, and what it had reported with it. */
+  /** The master has dropped this incarnation, and what it had reported with it. */
   public void dropped(Server server) {
-    end(get(server.node(), server.life));
+    end(get(server.node(), server.incarnation));
   }
 }

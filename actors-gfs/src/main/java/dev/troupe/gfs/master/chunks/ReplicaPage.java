@@ -15,10 +15,10 @@ final class ReplicaPage {
   static final int SHIFT = 8;
   static final int HANDLES = 1 << SHIFT;
   static final int SLOTS = 3;
-  static final int MOST_NUMBER = 0xffff;
+  static final int MAX_NUMBER = 0xffff;
 
   private static final long SERVERS = (1L << (Short.SIZE * SLOTS)) - 1;
-  private static final long MOST_VERSION = (1L << 40) - 1;
+  private static final long MAX_VERSION = (1L << 40) - 1;
   private static final long TORN = 1L << 31;
   private static final long LENGTH = TORN - 1;
 
@@ -50,7 +50,7 @@ final class ReplicaPage {
   }
 
   int server(int row, int slot) {
-    return (int) (rows[2 * row] >>> (Short.SIZE * slot)) & MOST_NUMBER;
+    return (int) (rows[2 * row] >>> (Short.SIZE * slot)) & MAX_NUMBER;
   }
 
   long version(int row) {
@@ -86,7 +86,7 @@ final class ReplicaPage {
 
   /** For a chunkserver that has no replica of the chunk here. */
   void add(int low, int server, ReplicaReport replica) {
-    long version = Math.max(0, Math.min(MOST_VERSION, replica.version()));
+    long version = Math.max(0, Math.min(MAX_VERSION, replica.version()));
     int row = first(low);
     while (isOf(row, low)
         && (replica.torn() || isTorn(row) || version(row) != version || slot(row, 0) < 0)) {
@@ -112,7 +112,7 @@ final class ReplicaPage {
 
   /** The row goes with its last chunkserver, and those behind it move up. */
   void remove(int row, int server) {
-    rows[2 * row] &= ~((long) MOST_NUMBER << (Short.SIZE * slot(row, server)));
+    rows[2 * row] &= ~((long) MAX_NUMBER << (Short.SIZE * slot(row, server)));
     if ((rows[2 * row] & SERVERS) == 0) {
       size--;
       System.arraycopy(rows, 2 * row + 2, rows, 2 * row, 2 * (size - row));

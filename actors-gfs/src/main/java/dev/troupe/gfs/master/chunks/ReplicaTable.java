@@ -41,7 +41,7 @@ final class ReplicaTable {
   }
 
   boolean hasNumberLeft() {
-    return !free.isEmpty() || servers.size() <= ReplicaPage.MOST_NUMBER;
+    return !free.isEmpty() || servers.size() <= ReplicaPage.MAX_NUMBER;
   }
 
   /** Gives a chunkserver its number. */
@@ -110,7 +110,7 @@ final class ReplicaTable {
   }
 
   /** The registered chunkservers that have this version of a chunk or a higher one, by name. */
-  List<Server> holders(long handle, long leastVersion) {
+  List<Server> holders(long handle, long minVersion) {
     List<Server> holders = new ArrayList<>(ReplicaPage.SLOTS);
     ReplicaPage page = pages.get(key(handle));
     if (page == null) {
@@ -119,7 +119,7 @@ final class ReplicaTable {
     for (int row = page.first(low(handle)); page.isOf(row, low(handle)); row++) {
       for (int slot = 0; slot < ReplicaPage.SLOTS; slot++) {
         Server server = servers.get(page.server(row, slot));
-        if (server != null && server.registered && page.version(row) >= leastVersion) {
+        if (server != null && server.registered && page.version(row) >= minVersion) {
           holders.add(server);
         }
       }
@@ -129,14 +129,14 @@ final class ReplicaTable {
   }
 
   /** The next handles that have replicas, in order; fewer than asked for only at the end. */
-  List<Long> handlesAfter(long after, int most) {
+  List<Long> handlesAfter(long after, int max) {
     List<Long> handles = new ArrayList<>();
     long last = after;
     for (long key : keys.tailSet(key(after), true)) {
       ReplicaPage page = pages.get(key);
       for (int row = 0; row < page.size(); row++) {
         long handle = handle(key, page.low(row));
-        if (handles.size() == most) {
+        if (handles.size() == max) {
           return handles;
         } else if (handle > last) {
           handles.add(handle);
@@ -150,16 +150,16 @@ final class ReplicaTable {
   /**
    * Goes on with taking dropped chunkservers out of the table.
    *
-   * @param mostPages to go through
+   * @param maxPages to go through
    * @param lostOne is told the handle of each chunk that they had
    */
-  void purge(int mostPages, LongConsumer lostOne) {
+  void purge(int maxPages, LongConsumer lostOne) {
     if (purging.isEmpty()) {
       purging.addAll(dropped);
       dropped.clear();
       purgedKey = Long.MIN_VALUE;
     }
-    for (int i = 0; i < mostPages && !purging.isEmpty(); i++) {
+    for (int i = 0; i < maxPages && !purging.isEmpty(); i++) {
       Long key = keys.higher(purgedKey);
       if (key == null) {
         free.addAll(purging);

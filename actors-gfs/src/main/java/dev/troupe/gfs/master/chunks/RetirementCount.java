@@ -14,7 +14,7 @@ final class RetirementCount {
   long bytes;
 
   /** The most replicas that any file wants. */
-  int mostReplicas;
+  int maxReplicas;
 
   /** Chunks of which no replica is left. */
   int lost;
@@ -29,8 +29,8 @@ final class RetirementCount {
   /** Chunks that no other chunkserver is there for. */
   int withoutServer;
 
-  /** Chunks that the other chunkservers have no room for. */
-  int withoutRoom;
+  /** Chunks that the other chunkservers have no space for. */
+  int withoutSpace;
 
   final SortedSet<String> full = new TreeSet<>();
 
@@ -56,8 +56,8 @@ final class RetirementCount {
     if (withoutServer > 0) {
       all.add("there is no other chunkserver for " + chunks(withoutServer));
     }
-    if (withoutRoom > 0) {
-      all.add("there is no room on " + String.join(", ", full) + " for " + chunks(withoutRoom));
+    if (withoutSpace > 0) {
+      all.add("there is no room on " + String.join(", ", full) + " for " + chunks(withoutSpace));
     }
     if (all.isEmpty() && !stalled.isZero()) {
       all.add(
@@ -80,7 +80,7 @@ final class RetirementCount {
     } else if (awaitsReports) {
       all.add("the master has just begun, and waits for the chunkservers' reports");
     }
-    if (staying > 0 && staying < mostReplicas) {
+    if (staying > 0 && staying < maxReplicas) {
       all.add(
           "only %s, so files that should have more replicas get one on each"
               .formatted(staying == 1 ? "1 chunkserver stays" : staying + " chunkservers stay"));

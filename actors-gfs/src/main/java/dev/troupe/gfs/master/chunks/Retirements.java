@@ -121,13 +121,13 @@ public final class Retirements {
   /** Longer than a silent chunkserver is waited for, and than a copy of the largest chunk takes. */
   private Duration stalled(Turn turn, Retiring one) {
     Duration since = Duration.ofNanos(turn.nanos() - one.movedNanos);
-    Duration patience =
+    Duration timeout =
         settings
             .master()
             .missingAfter()
             .multipliedBy(3)
             .plusSeconds(GfsSettings.MOST_CHUNK / settings.master().copyBytesPerSecond());
-    return since.compareTo(patience) > 0 ? since : Duration.ZERO;
+    return since.compareTo(timeout) > 0 ? since : Duration.ZERO;
   }
 
   public void tick(Turn turn) {
@@ -154,7 +154,7 @@ public final class Retirements {
     Retiring one = retiring.computeIfAbsent(node, name -> new Retiring(name, turn.nanos()));
     int before = one.counting.chunks;
     for (ChunkEntry chunk : one.sweep.next(turn.state())) {
-      look(turn, one, chunk);
+      check(turn, one, chunk);
     }
     int held = one.counting.chunks - before;
     if (one.sweep.isAtEnd()) {
@@ -168,13 +168,13 @@ public final class Retirements {
     return held;
   }
 
-  private void look(Turn turn, Retiring one, ChunkEntry chunk) {
+  private void check(Turn turn, Retiring one, ChunkEntry chunk) {
     FileEntry file = turn.state().names().file(chunk.fileId());
     RetirementCount count = one.counting;
     if (file.isDeleted()) {
       return;
     }
-    count.mostReplicas = Math.max(count.mostReplicas, file.replication());
+    count.maxReplicas = Math.max(count.maxReplicas, file.replication());
     if (!turn.state().holders().mayHave(one.node, chunk)) {
       return;
     }
@@ -205,16 +205,16 @@ public final class Retirements {
       count.awaitsReports |= away.isEmpty();
     } else if (!locations.areEnough(turn, chunk, locations.staying(turn, good))) {
       servers.changed(chunk.handle());
-      lookForRoom(turn, count, file, good);
+      lookForSpace(turn, count, file, good);
     } else {
       ready.add(chunk.handle());
     }
   }
 
   /** Notes why the chunk cannot be copied, if it cannot. */
-  private void lookForRoom(Turn turn, RetirementCount count, FileEntry file, List<Server> good) {
+  private void lookForSpace(Turn turn, RetirementCount count, FileEntry file, List<Server> good) {
     for (Server server : servers.all()) {
-      if (server.roomForChunks() >= file.chunkSize()
+      if (server.spaceForChunks() >= file.chunkSize()
           && !good.contains(server)
           && !turn.state().holders().isRetiring(server.node())
           && !isAwaited(turn, server)) {
@@ -227,7 +227,7 @@ public final class Retirements {
     if (!awaited.isEmpty()) {
       awaited.forEach(server -> count.awaited.add(server.node()));
     } else if (!others.isEmpty()) {
-      count.withoutRoom++;
+      count.withoutSpace++;
       others.forEach(server -> count.full.add(server.node()));
     } else if (locations.awaitsReports(turn)) {
       count.awaitsReports = true;
@@ -236,7 +236,7 @@ public final class Retirements {
     }
   }
 
-  /** Whether it is silent, stops, or has only just registered and may not have told its room. */
+  /** Whether it is silent, stops, or has only just registered and may not have told its space. */
   private boolean isAwaited(Turn turn, Server server) {
     boolean isNew = turn.nanos() - server.sinceNanos < settings.master().suspectAfter().toNanos();
     return servers.isSuspected(server, turn.nanos())
@@ -250,7 +250,7 @@ public final class Retirements {
   }
 
   private void goOn(Turn turn, int tries) {
-    for (int i = Math.min(tries, ready.size()); i > 0 && chunks.hasRoom(); i--) {
+    for (int i = Math.min(tries, ready.size()); i > 0 && chunks.hasSpace(); i--) {
       long handle = ready.next();
       ChunkEntry chunk = turn.state().chunk(handle);
       if (chunk == null || !isReady(turn, chunk)) {

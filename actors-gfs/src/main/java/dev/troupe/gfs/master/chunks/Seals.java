@@ -100,10 +100,10 @@ public final class Seals {
 
   /** A new version reads the whole chunk, so only so many are under way. */
   private void begin(Turn turn, List<FileEntry> open, Versions chunks) {
-    int most = settings.master().copiesAtOnce() * servers.all().size();
-    for (FileEntry file : open.subList(0, Math.min(most, open.size()))) {
+    int max = settings.master().copiesAtOnce() * servers.all().size();
+    for (FileEntry file : open.subList(0, Math.min(max, open.size()))) {
       ChunkEntry chunk = last(turn, file);
-      if (chunks.moving(chunk.handle()) == null && chunks.hasRoom()) {
+      if (chunks.moving(chunk.handle()) == null && chunks.hasSpace()) {
         chunks.begin(turn, chunk, List.of(), false);
       }
     }
@@ -134,7 +134,7 @@ public final class Seals {
 
   /** Opens the files of a snapshot whose client has gone. */
   void tick(Turn turn) {
-    long patience = settings.master().suspectAfter().toNanos();
-    closed.values().removeIf(file -> turn.nanos() - file.askedNanos > patience);
+    long timeout = settings.master().suspectAfter().toNanos();
+    closed.values().removeIf(file -> turn.nanos() - file.askedNanos > timeout);
   }
 }

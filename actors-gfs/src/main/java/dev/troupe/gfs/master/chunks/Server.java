@@ -2,7 +2,7 @@ package dev.troupe.gfs.master.chunks;
 
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
-import dev.troupe.gfs.GfsMessage.ReplicaRoom;
+import dev.troupe.gfs.GfsMessage.ReplicaSpace;
 import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.net.Address;
@@ -19,11 +19,11 @@ public final class Server {
   /** How often a chunkserver is told of the same garbage; it may miss a message. */
   private static final int GARBAGE_TOLD = 3;
 
-  /** How much garbage fits into one message, with room to spare. */
+  /** How much garbage fits into one message, with space to spare. */
   private static final int GARBAGE_AT_ONCE = 1_000;
 
-  /** The heartbeats for which a {@link ReplicaRoom} holds; the next one may be lost. */
-  private static final int ROOM_HOLDS = 2;
+  /** The heartbeats for which a {@link ReplicaSpace} holds; the next one may be lost. */
+  private static final int SPACE_HOLDS = 2;
 
   private static final class Garbage {
     final ReplicaReport replica;
@@ -35,7 +35,7 @@ public final class Server {
   }
 
   public final Address address;
-  public final long life;
+  public final long incarnation;
   public final String rack;
 
   /** By its last full report, replicas that it keeps and that the journal has never had. */
@@ -48,21 +48,21 @@ public final class Server {
 
   private final TreeMap<Long, Garbage> garbage = new TreeMap<>();
 
-  /** Null while it has room for plenty of replicas. */
-  private ReplicaRoom replicaRoom;
+  /** Null while it has space for plenty of replicas. */
+  private ReplicaSpace replicaSpace;
 
-  private int beatsSinceRoom;
+  private int beatsSinceSpace;
 
   /** Whether it has told of all its replicas. Until then none of them counts. */
   boolean registered;
 
-  /** The last of this life's registrations that the master has asked for to its end. */
+  /** The last of this incarnation's registrations that the master has asked for to its end. */
   int round;
 
   /** Whether a heartbeat has told its free space. Until then it gets no new chunk. */
   public boolean hasReported;
 
-  /** Whether its only heartbeat has told of no room: it may have come before the disk's answer. */
+  /** Whether its only heartbeat has told of no space: it may have come before the disk's answer. */
   public boolean measuring;
 
   /** What new chunks may take; 0 before its first heartbeat. */
@@ -89,9 +89,9 @@ public final class Server {
   /** Copies that it reads or writes, and replicas that it verifies while no client waits. */
   int copies;
 
-  Server(Address address, long life, String rack, ReplicaTable table) {
+  Server(Address address, long incarnation, String rack, ReplicaTable table) {
     this.address = address;
-    this.life = life;
+    this.incarnation = incarnation;
     this.rack = rack;
     this.table = table;
     this.number = table.enter(this);
@@ -111,34 +111,34 @@ public final class Server {
     return dropped ? null : table.get(number, handle);
   }
 
-  /** The part of its room that replicas take, from 0 to 1. */
+  /** The part of its space that replicas take, from 0 to 1. */
   double fullness() {
     return usedBytes / Math.max(1.0, (double) usedBytes + freeBytes);
   }
 
-  void heard(ReplicaRoom room) {
-    replicaRoom = room;
-    beatsSinceRoom = 0;
+  void heard(ReplicaSpace space) {
+    replicaSpace = space;
+    beatsSinceSpace = 0;
   }
 
   /** Whether its heap and inodes allow one more replica. */
   public boolean takesReplicas() {
-    return replicaRoom == null || replicaRoom.free() > 0;
+    return replicaSpace == null || replicaSpace.free() > 0;
   }
 
   /** Whether its heap or inodes are nearly used up, even when it has deleted its garbage. */
   boolean isShortOfReplicas() {
-    return replicaRoom != null
-        && GfsLimits.isShort(replicas, (long) replicaRoom.free() + garbage.size());
+    return replicaSpace != null
+        && GfsLimits.isShort(replicas, (long) replicaSpace.free() + garbage.size());
   }
 
   /** Only for one that takes no replicas. */
   String whyNoReplicas() {
-    return node() + " takes no more replicas, since " + replicaRoom.limit();
+    return node() + " takes no more replicas, since " + replicaSpace.limit();
   }
 
   /** The bytes left for new chunks' replicas. */
-  public long roomForChunks() {
+  public long spaceForChunks() {
     return takesReplicas() ? freeBytes : 0;
   }
 
@@ -162,8 +162,8 @@ public final class Server {
     freeBytes = beat.freeBytes();
     usedBytes = beat.usedBytes();
     draining = beat.draining();
-    if (replicaRoom != null && ++beatsSinceRoom > ROOM_HOLDS) {
-      replicaRoom = null;
+    if (replicaSpace != null && ++beatsSinceSpace > SPACE_HOLDS) {
+      replicaSpace = null;
     }
     beat.damaged().stream().filter(handle -> !damaged.contains(handle)).forEach(changed::accept);
     damaged = Set.copyOf(beat.damaged());

@@ -23,7 +23,7 @@ public final class Servers {
   /** Pages of the table that a tick searches for replicas of dropped chunkservers: some ms. */
   private static final int PURGED = 4_000;
 
-  private static final String NO_ROOM = "no chunkserver has room for one more chunk";
+  private static final String NO_SPACE = "no chunkserver has room for one more chunk";
 
   private final GfsSettings settings;
   private final long suspectNanos;
@@ -50,18 +50,18 @@ public final class Servers {
     return servers.get(node);
   }
 
-  /** Null unless it is registered in this very life. */
-  Server get(String node, long life) {
+  /** Null unless it is registered in this very incarnation. */
+  Server get(String node, long incarnation) {
     Server server = servers.get(node);
-    return server == null || server.life != life ? null : server;
+    return server == null || server.incarnation != incarnation ? null : server;
   }
 
   /** One that begins to register; null while the table has no number for it. */
-  public Server create(Address address, long life, String rack) {
-    return table.hasNumberLeft() ? new Server(address, life, rack, table) : null;
+  public Server create(Address address, long incarnation, String rack) {
+    return table.hasNumberLeft() ? new Server(address, incarnation, rack, table) : null;
   }
 
-  /** It has told of all its replicas, and takes the place of its former life. */
+  /** It has told of all its replicas, and takes the place of its former incarnation. */
   public void admit(Server server, long nanos) {
     server.registered = true;
     server.sinceNanos = nanos;
@@ -82,10 +82,10 @@ public final class Servers {
   }
 
   /** Some of the chunks that have changed; the others stay for the next call. */
-  public List<Long> takeChanged(int most) {
+  public List<Long> takeChanged(int max) {
     table.purge(PURGED, changed::add);
     List<Long> some = new ArrayList<>();
-    while (some.size() < most && !changed.isEmpty()) {
+    while (some.size() < max && !changed.isEmpty()) {
       long handle = changed.next();
       changed.remove(handle);
       some.add(handle);
@@ -95,27 +95,27 @@ public final class Servers {
 
   /** Null if it has to register first. */
   public Server heard(Heartbeat beat, long nanos) {
-    Server server = get(beat.server().node(), beat.life());
+    Server server = get(beat.server().node(), beat.incarnation());
     if (server != null) {
       server.heard(beat, nanos, changed::add);
     }
     return server;
   }
 
-  public void heard(GfsMessage.ReplicaRoom room) {
-    Server server = get(room.server(), room.life());
+  public void heard(GfsMessage.ReplicaSpace space) {
+    Server server = get(space.server(), space.incarnation());
     if (server != null) {
-      server.heard(room);
+      server.heard(space);
     }
   }
 
   /** Why no new chunk can be placed, with the first limit of replicas that is reached. */
-  public String whyNoRoom() {
+  public String whyNoSpace() {
     return all().stream()
         .filter(server -> !server.takesReplicas())
         .findFirst()
-        .map(server -> NO_ROOM + ": " + server.whyNoReplicas())
-        .orElse(NO_ROOM);
+        .map(server -> NO_SPACE + ": " + server.whyNoReplicas())
+        .orElse(NO_SPACE);
   }
 
   public void hint(NodeReachable hint) {
@@ -157,8 +157,8 @@ public final class Servers {
   }
 
   /** The next handles of which there are replicas, in order. */
-  List<Long> handlesAfter(long handle, int most) {
-    return table.handlesAfter(handle, most);
+  List<Long> handlesAfter(long handle, int max) {
+    return table.handlesAfter(handle, max);
   }
 
   /** Those with a replica that has every acknowledged byte, by name. */
@@ -170,7 +170,7 @@ public final class Servers {
 
   /** Of a chunk that still grows the master knows only what it had at its last version. */
   static long length(ChunkEntry chunk, FileEntry file, List<Server> good) {
-    long length = file.leastLength(chunk.index());
+    long length = file.minLength(chunk.index());
     for (Server server : good) {
       length = Math.max(length, server.replica(chunk.handle()).length());
     }

@@ -52,10 +52,10 @@ public final class UnderReplicatedChunks {
   }
 
   /** Has some of its chunks looked at again, others each time. */
-  void recheck(int most, LongConsumer look) {
-    for (int i = 0; i < most; i++) {
+  void recheck(int max, LongConsumer check) {
+    for (int i = 0; i < max; i++) {
       if (!below.isEmpty()) {
-        look.accept(below.next());
+        check.accept(below.next());
       }
       if (below.isAtEnd()) {
         below.rewind();

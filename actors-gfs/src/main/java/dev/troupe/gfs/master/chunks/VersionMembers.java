@@ -16,8 +16,8 @@ record VersionMembers(Servers servers, Locations locations, RandomGenerator rand
   /** Each joiner is to copy from the member that has the least to do. */
   void occupy(NewVersion next, List<Server> members) {
     for (Address joiner : next.joiners) {
-      int least = members.stream().mapToInt(server -> server.copies).min().orElseThrow();
-      List<Server> idle = members.stream().filter(one -> one.copies == least).toList();
+      int min = members.stream().mapToInt(server -> server.copies).min().orElseThrow();
+      List<Server> idle = members.stream().filter(one -> one.copies == min).toList();
       Server source = idle.get(random.nextInt(idle.size()));
       next.sources.put(joiner.node(), source.address);
       next.occupy(source);
@@ -55,7 +55,7 @@ record VersionMembers(Servers servers, Locations locations, RandomGenerator rand
     candidates.removeIf(
         server -> !server.takesReplicas() || cannotTake(server, failed, turn.nanos()));
     int missing = file.replication() - members.size();
-    long room = file.mayOverdraw() ? 0 : file.chunkSize();
-    return PlacementRules.choose(candidates, racks, missing, room, random);
+    long space = file.mayOverdraw() ? 0 : file.chunkSize();
+    return PlacementRules.choose(candidates, racks, missing, space, random);
   }
 }

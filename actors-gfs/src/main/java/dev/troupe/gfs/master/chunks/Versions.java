@@ -31,10 +31,10 @@ import java.util.random.RandomGenerator;
 public final class Versions {
 
   /** In an order for a chunkserver that has gone: should it return, it refuses. */
-  private static final long NO_LIFE = -1;
+  private static final long NO_INCARNATION = -1;
 
   /** Versions under way beyond which no copy begins: their answers must fit the master's queue. */
-  private static final int MOST_MOVING = 2_000;
+  private static final int MAX_MOVING = 2_000;
 
   private final GfsSettings settings;
   private final Servers servers;
@@ -78,8 +78,8 @@ public final class Versions {
   }
 
   /** Whether the master can look after one more version for which no client waits. */
-  public boolean hasRoom() {
-    return moving.size() < MOST_MOVING;
+  public boolean hasSpace() {
+    return moving.size() < MAX_MOVING;
   }
 
   /** In how many more copies a chunkserver may take part (§4.3). */
@@ -152,7 +152,7 @@ public final class Versions {
           server.address,
           id ->
               new CreateReplica(
-                  self, id, chunk.handle(), version, server.life, file.mayOverdraw()));
+                  self, id, chunk.handle(), version, server.incarnation, file.mayOverdraw()));
     }
     return true;
   }
@@ -168,7 +168,7 @@ public final class Versions {
       without(turn, next, Set.of(atFault(asked.order, done)));
       return;
     }
-    if (done.length() < leastLength(turn, next)) {
+    if (done.length() < minLength(turn, next)) {
       leaveBehind(turn, next, Set.of(done.server()));
       return;
     }
@@ -203,9 +203,9 @@ public final class Versions {
   }
 
   /** Others are cut to the shortest replica, so one that has lost bytes must not be among them. */
-  private static long leastLength(Turn turn, NewVersion next) {
+  private static long minLength(Turn turn, NewVersion next) {
     // A part's chunk has another index once the part is joined.
-    return file(turn, next).leastLength(turn.state().chunk(next.handle()).index());
+    return file(turn, next).minLength(turn.state().chunk(next.handle()).index());
   }
 
   /** Not the one with which the version began: a chunk that was shared may have outlived that. */
@@ -229,7 +229,7 @@ public final class Versions {
   private void agreeOnLength(Turn turn, NewVersion next) {
     // An open pack may have acknowledged bytes behind its published ones.
     FileEntry file = file(turn, next);
-    boolean known = leastLength(turn, next) > 0 && !(file.isPack() && file.isOpen());
+    boolean known = minLength(turn, next) > 0 && !(file.isPack() && file.isOpen());
     if (!next.tooShort().isEmpty()) {
       leaveBehind(turn, next, next.tooShort());
     } else if (!known && isAnotherNeeded(turn, next)) {
@@ -284,7 +284,7 @@ public final class Versions {
     for (Address joiner : next.joiners) {
       Address from = next.sources.get(joiner.node());
       Server known = servers.get(joiner.node());
-      long life = known == null ? NO_LIFE : known.life;
+      long incarnation = known == null ? NO_INCARNATION : known.incarnation;
       orders.ask(
           turn,
           next,
@@ -301,7 +301,7 @@ public final class Versions {
                   next.version(),
                   next.forLease ? 0 : rate,
                   next.handle(),
-                  life));
+                  incarnation));
     }
     if (next.open().isEmpty()) {
       letGo(turn, next);

@@ -95,7 +95,7 @@ public final class CheckpointWriter {
 
   private Behavior<Object> begin(LogPosition at, long last) {
     long rows = (long) at.state().names().size() + at.state().chunks().size();
-    rows += (long) ROWS_AN_ANSWER * Math.max(0, at.state().answers().size() - GivenAnswers.LEAST);
+    rows += (long) ROWS_AN_ANSWER * Math.max(0, at.state().answers().size() - GivenAnswers.MIN);
     // The first one is not put off: until it is there, each start reads a whole one or none.
     if (last > 0 && at.sequence() - last <= rows / ROWS_AN_EVENT) {
       return idle();

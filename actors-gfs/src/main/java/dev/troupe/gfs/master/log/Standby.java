@@ -46,7 +46,7 @@ public final class Standby {
    */
   record Failed(LogPosition position, Throwable cause) implements Command {}
 
-  private enum Look implements Command {
+  private enum Check implements Command {
     INSTANCE
   }
 
@@ -57,7 +57,7 @@ public final class Standby {
   /** Before a journal that has failed is asked again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** The least pause after a look that found nothing. Each costs the voters a round. */
+  /** The least pause after a check that found nothing. Each costs the voters a round. */
   static final int IDLE_TICKS = 4;
 
   private final ActorContext<Command> context;
@@ -187,9 +187,9 @@ public final class Standby {
   }
 
   private Behavior<Command> waiting(Duration pause) {
-    timers.startSingleTimer(Look.INSTANCE, pause);
+    timers.startSingleTimer(Check.INSTANCE, pause);
     return notReading()
-        .onMessageEquals(Look.INSTANCE, () -> failing || grown.isDone() ? reading() : upToDate())
+        .onMessageEquals(Check.INSTANCE, () -> failing || grown.isDone() ? reading() : upToDate())
         .onAnyMessage(late -> Behaviors.same())
         .build();
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Decides on requests that set the attributes or the replication of a file or folder. */
 public final class AttributeRules {
-  private static final int MOST_PERMISSION = 07777;
+  private static final int MAX_PERMISSION = 07777;
 
   private AttributeRules() {}
 
@@ -63,7 +63,7 @@ public final class AttributeRules {
   }
 
   private static Optional<String> problem(SetAttributes ask) {
-    if (ask.permission() != null && (ask.permission() < 0 || ask.permission() > MOST_PERMISSION)) {
+    if (ask.permission() != null && (ask.permission() < 0 || ask.permission() > MAX_PERMISSION)) {
       return Optional.of("a permission is from 0 to 7777 in octal");
     }
     if (ask.modifiedMillis() < -1 || ask.accessedMillis() < -1) {
@@ -75,13 +75,13 @@ public final class AttributeRules {
         ? Optional.empty()
         : Optional.of(
             "an owner or group has up to %s bytes of UTF-8, without control characters"
-                .formatted(NamespacePathRules.MOST_NAME_BYTES));
+                .formatted(NamespacePathRules.MAX_NAME_BYTES));
   }
 
   private static boolean isName(String name) {
     int bytes = NamespacePathRules.utf8Length(name);
     return bytes >= 0
-        && bytes <= NamespacePathRules.MOST_NAME_BYTES
+        && bytes <= NamespacePathRules.MAX_NAME_BYTES
         && name.chars().noneMatch(Character::isISOControl);
   }
 }

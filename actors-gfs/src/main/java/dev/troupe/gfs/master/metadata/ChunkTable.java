@@ -39,24 +39,24 @@ public final class ChunkTable {
   /** The master cares for a shared chunk as for that of the file that asks most of it. */
   private static ChunkEntry ofNeediest(Namespace names, ChunkEntry chunk) {
     ChunkEntry neediest = null;
-    int most = -1;
+    int max = -1;
     for (ChunkEntry sharer : sharers(names.tables(), chunk)) {
       FileEntry file = names.file(sharer.fileId());
-      if (need(LIVE, file) <= most) {
+      if (need(LIVE, file) <= max) {
         continue; // Its life would take a walk through the folders above it.
       }
-      int life = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : LIVE;
-      int need = need(life, file);
-      if (need > most) {
+      int incarnation = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : LIVE;
+      int need = need(incarnation, file);
+      if (need > max) {
         neediest = sharer;
-        most = need;
+        max = need;
       }
     }
     return neediest;
   }
 
-  private static int need(int life, FileEntry file) {
-    return life * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
+  private static int need(int incarnation, FileEntry file) {
+    return incarnation * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
   }
 
   /** Null if there is no such chunk. Looks up no sharer, so its file and index mean nothing. */

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 public final class DeletionRules {
 
   /** Hidden names in one answer or event; with their paths they stay below 1 MiB. */
-  static final int MOST_AT_ONCE = 200;
+  static final int MAX_AT_ONCE = 200;
 
   /** A larger tree is taken apart bit by bit, so that no client waits for it. */
   private static final int SMALL_TREE = 100;
@@ -113,7 +113,7 @@ public final class DeletionRules {
     }
     Iterator<Child> all = deletedAt(names, path, "", allowed);
     List<Long> ids = new ArrayList<>();
-    while (all.hasNext() && ids.size() < MOST_AT_ONCE) {
+    while (all.hasNext() && ids.size() < MAX_AT_ONCE) {
       ids.add(HiddenName.idOf(all.next().name()));
     }
     return new Decision(
@@ -131,7 +131,7 @@ public final class DeletionRules {
     Iterator<Child> all =
         deletedAt(names, path, HiddenName.name(ask.afterPath(), ask.afterId() + 1), shown);
     List<DeletedFile> page = new ArrayList<>();
-    while (all.hasNext() && page.size() < MOST_AT_ONCE) {
+    while (all.hasNext() && page.size() < MAX_AT_ONCE) {
       Child child = all.next();
       HiddenName name = names.hidden().get(HiddenName.idOf(child.name()));
       FileStatus file = names.status(NamespacePath.of(name.path()), child.entry());

@@ -124,7 +124,7 @@ public final class FileEntry {
     return row.isPacked();
   }
 
-  /** Whether its chunk may go to full disks, where only a compaction can free any room. */
+  /** Whether its chunk may go to full disks, where only a compaction can free any space. */
   public boolean mayOverdraw() {
     return isPack() && isOpen() && names.pack(id()).ofCompaction();
   }
@@ -135,8 +135,8 @@ public final class FileEntry {
   }
 
   /** Up to so many of the files with a path whose bytes this pack has. */
-  public List<FileEntry> namedInPack(int most) {
-    return PackTable.named(names, id(), most);
+  public List<FileEntry> namedInPack(int max) {
+    return PackTable.named(names, id(), max);
   }
 
   /** Whether no path leads to its bytes, since it is hidden or a pack of deleted files alone. */
@@ -163,7 +163,7 @@ public final class FileEntry {
   }
 
   /** What each whole replica of a chunk has at least: all chunks but the last are full. */
-  public long leastLength(int chunk) {
+  public long minLength(int chunk) {
     if (isPack()) {
       return isDeleted() ? 0 : names.pack(id()).length();
     }

@@ -21,13 +21,13 @@ import org.pcollections.TreePMap;
 public final class GivenAnswers {
 
   static final long KEPT_MILLIS = 5 * 60_000L;
-  static final int MOST = 50_000;
+  static final int MAX = 50_000;
 
   /** What that many take. */
-  public static final long HEAP_BYTES = MOST * 400L;
+  public static final long HEAP_BYTES = MAX * 400L;
 
   /** So many are kept however old they seem, as the master's time of day may jump. */
-  public static final int LEAST = 10_000;
+  public static final int MIN = 10_000;
 
   public static final GivenAnswers EMPTY =
       new GivenAnswers(TreePMap.empty(), AmortizedPQueue.empty());
@@ -86,8 +86,8 @@ public final class GivenAnswers {
 
   private GivenAnswers withoutOld(long millis) {
     Given oldest = oldestFirst.peek();
-    return oldestFirst.size() > MOST
-            || (oldestFirst.size() > LEAST && millis - oldest.millis() > KEPT_MILLIS)
+    return oldestFirst.size() > MAX
+            || (oldestFirst.size() > MIN && millis - oldest.millis() > KEPT_MILLIS)
         ? new GivenAnswers(answers.minus(oldest.key()), oldestFirst.minus())
         : this;
   }

@@ -6,9 +6,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The ranges of handles that an operation log has given out, one for each life of the master. Only
- * their replicas can be garbage: any other handle is of another log, or of a later state of this
- * one. Immutable.
+ * The ranges of handles that an operation log has given out, one for each incarnation of the
+ * master. Only their replicas can be garbage: any other handle is of another log, or of a later
+ * state of this one. Immutable.
  *
  * @param bounds in rising order, for each range the number before it and its last handle; the open
  *     range has only the former
@@ -17,7 +17,7 @@ import java.util.List;
 record GivenHandles(List<Long> bounds, long last) {
 
   /** Beyond so many the two oldest ranges become one, so that a checkpoint's head stays small. */
-  static final int MOST_RANGES = 4_000;
+  static final int MAX_RANGES = 4_000;
 
   /** A log begins at a number whose lower half is zero. */
   static final int HALF = 32;
@@ -50,7 +50,7 @@ record GivenHandles(List<Long> bounds, long last) {
     List<Long> more = new ArrayList<>(bounds);
     more.add(last);
     more.add(handle - 1);
-    if (more.size() > 2 * MOST_RANGES) {
+    if (more.size() > 2 * MAX_RANGES) {
       more.subList(1, 3).clear();
     }
     return new GivenHandles(List.copyOf(more), handle);

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 public final class MergeRules {
 
   /** Every other client waits meanwhile, and all events go into one write of the log. */
-  private static final int MOST_EVENTS = 20_000;
+  private static final int MAX_EVENTS = 20_000;
 
-  private static final int MOST_PATH_BYTES = 6 << 20;
+  private static final int MAX_PATH_BYTES = 6 << 20;
 
   private final GfsSettings settings;
   private final GfsMessage.Merge ask;
@@ -175,7 +175,7 @@ public final class MergeRules {
       return;
     } else if (step.answer() instanceof GfsMessage.Refused) {
       refusal = step;
-    } else if (events.size() >= MOST_EVENTS || pathBytes > MOST_PATH_BYTES) {
+    } else if (events.size() >= MAX_EVENTS || pathBytes > MAX_PATH_BYTES) {
       refusal =
           NamespaceRules.bad(
               ask.id(),

@@ -263,7 +263,7 @@ public final class Namespace {
 
   /** Whether a path below this entry would be too long if the entry had that path. */
   boolean isTooLongAt(Entry entry, String path) {
-    return exceeds(entry, NamespacePathRules.MOST_PATH_BYTES - NamespacePathRules.utf8Length(path));
+    return exceeds(entry, NamespacePathRules.MAX_PATH_BYTES - NamespacePathRules.utf8Length(path));
   }
 
   private boolean exceeds(Entry entry, int bytes) {

@@ -67,19 +67,19 @@ final class NamespaceCopy {
   }
 
   /** Copies about so many names and further chunks. Returns where to go on; null at the end. */
-  Level advance(Level first, long most) {
+  Level advance(Level first, long max) {
     Level level = first;
-    while (level != null && copied < most) {
-      level = advanceWithin(level, most);
+    while (level != null && copied < max) {
+      level = advanceWithin(level, max);
     }
     return level;
   }
 
-  private Level advanceWithin(Level level, long most) {
+  private Level advanceWithin(Level level, long max) {
     Iterator<Child> rest = source.children(level.sourceId(), level.from()).iterator();
     Totals files = Totals.NONE;
     Child next = rest.hasNext() ? rest.next() : null;
-    while (next != null && !next.entry().isFolder() && copied < most) {
+    while (next != null && !next.entry().isFolder() && copied < max) {
       files = files.plus(edit.link(copyOfFile(next.entry()), level.copyId(), next.name()), 1);
       next = rest.hasNext() ? rest.next() : null;
     }

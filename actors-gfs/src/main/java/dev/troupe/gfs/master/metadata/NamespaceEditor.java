@@ -191,8 +191,8 @@ public final class NamespaceEditor {
   }
 
   /** Takes about so many files and folders out of the folders that are garbage. */
-  void collect(int most) {
-    int left = most;
+  void collect(int max) {
+    int left = max;
     for (Child child : names.children(FolderRow.GARBAGE, "")) {
       left = takeApart(child.entry(), HiddenName.deletedMillisOf(child.name()), left);
       if (left < 0) {
@@ -207,15 +207,15 @@ public final class NamespaceEditor {
    *
    * @return how many more may go; below 0 if the entry is still there
    */
-  private int takeApart(Entry entry, long millis, int most) {
-    if (most <= 0) {
+  private int takeApart(Entry entry, long millis, int max) {
+    if (max <= 0) {
       return -1;
     }
     if (!entry.isFolder()) {
       add(row(entry).placed(entry.fileId(), 0, "", millis));
-      return most - 1;
+      return max - 1;
     }
-    int left = most;
+    int left = max;
     for (Child child : names.children(entry.folderId(), "")) {
       left = takeApart(child.entry(), millis, left);
       if (left < 0) {

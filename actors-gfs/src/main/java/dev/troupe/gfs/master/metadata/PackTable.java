@@ -21,10 +21,10 @@ public final class PackTable {
   }
 
   /** Up to so many files of a pack that have a path. */
-  public static List<FileEntry> named(Namespace names, long packId, int most) {
+  public static List<FileEntry> named(Namespace names, long packId, int max) {
     List<FileEntry> named = new ArrayList<>();
     for (Iterator<FileEntry> all = files(names, packId).iterator();
-        named.size() < most && all.hasNext(); ) {
+        named.size() < max && all.hasNext(); ) {
       FileEntry file = all.next();
       if (AppendRules.hasPath(file)) {
         named.add(file);

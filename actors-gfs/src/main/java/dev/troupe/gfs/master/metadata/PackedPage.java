@@ -116,9 +116,9 @@ final class PackedPage {
     if (name.shared > sharedBefore) {
       return sharedBefore;
     }
-    int most = Math.min(name.length, wanted.length);
+    int max = Math.min(name.length, wanted.length);
     int shared = name.shared;
-    while (shared < most && name.bytes[shared] == wanted[shared]) {
+    while (shared < max && name.bytes[shared] == wanted[shared]) {
       shared++;
     }
     return shared;

@@ -25,10 +25,10 @@ import java.util.Optional;
 public final class Reads {
 
   /** Files or chunks in one answer, at most. */
-  public static final int MOST_AT_ONCE = 1_000;
+  public static final int MAX_AT_ONCE = 1_000;
 
   /** Characters of paths in one answer, about: messages stay well below what a connection takes. */
-  private static final int MOST_TEXT = 256 << 10;
+  private static final int MAX_TEXT = 256 << 10;
 
   private Reads() {}
 
@@ -77,7 +77,7 @@ public final class Reads {
     if (!entry.isFolder()) {
       return new Listing(ask.id(), List.of(names.status(path, entry)), false);
     }
-    int most = Math.max(1, Math.min(MOST_AT_ONCE, ask.most()));
+    int max = Math.max(1, Math.min(MAX_AT_ONCE, ask.most()));
     Iterator<PackedTable.Row> rest =
         names
             .tables()
@@ -85,7 +85,7 @@ public final class Reads {
             .within(entry.folderId(), Packer.encode(ask.after().concat("\0")))
             .iterator();
     List<Namespace.Entry> page = new ArrayList<>();
-    for (int characters = 0; rest.hasNext() && page.size() < most && characters <= MOST_TEXT; ) {
+    for (int characters = 0; rest.hasNext() && page.size() < max && characters <= MAX_TEXT; ) {
       PackedTable.Row next = rest.next();
       characters += text.length() + 1 + next.name().length;
       page.add(Namespace.Entry.unpack(next.value()));

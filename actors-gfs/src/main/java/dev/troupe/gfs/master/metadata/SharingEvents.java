@@ -45,10 +45,10 @@ final class SharingEvents {
         new SnapshotUnderWay(request, NamespacePath.of(event.to()), names, top.copyId(), top));
   }
 
-  private static Metadata advanced(Metadata state, int most) {
+  private static Metadata advanced(Metadata state, int max) {
     SnapshotUnderWay running = state.snapshot();
     NamespaceCopy copy = new NamespaceCopy(running.source(), state.names(), state.nextFileId() - 1);
-    NamespaceCopy.Level next = copy.advance(running.next(), most);
+    NamespaceCopy.Level next = copy.advance(running.next(), max);
     return state.withSnapshot(copy.names(), copy.lastFileId(), running.at(next));
   }
 

@@ -53,7 +53,7 @@ public final class SnapshotRules {
     return file.chunks().size() == file.chunksFor(file.length());
   }
 
-  /** Whether its last chunk is sealed but has room, so that a writer needs a copy of it first. */
+  /** Whether its last chunk is sealed but has space, so that a writer needs a copy of it first. */
   public static boolean needsCopy(FileEntry file) {
     return file.length() % file.chunkSize() != 0;
   }

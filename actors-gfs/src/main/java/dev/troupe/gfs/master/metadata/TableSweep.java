@@ -7,12 +7,12 @@ import java.util.function.ToIntFunction;
 /** Goes through one of the master's tables a part at a time, again and again. */
 public final class TableSweep {
 
-  private final int most;
+  private final int max;
   private Long last;
 
   /** Takes at most so many entries at a time. */
-  public TableSweep(int most) {
-    this.most = most;
+  public TableSweep(int max) {
+    this.max = max;
   }
 
   /** The next part, in the order of the keys; at the end of the table it is shorter. */
@@ -30,7 +30,7 @@ public final class TableSweep {
     List<V> part = new ArrayList<>();
     long taken = 0;
     for (PackedTable.Row row : table.rowsAfter(last == null ? 0 : last)) {
-      if (taken >= most || part.size() >= rows) {
+      if (taken >= max || part.size() >= rows) {
         return part;
       }
       taken += weight.applyAsInt(row);

@@ -19,7 +19,7 @@ public final class CompactionRules {
   static final int MERGED = 8;
 
   /** Bounds the memory of one compaction. The files beyond stay for the next. */
-  static final int MOST_FILES = 20_000;
+  static final int MAX_FILES = 20_000;
 
   private CompactionRules() {}
 
@@ -66,7 +66,7 @@ public final class CompactionRules {
   /** The first files of these packs, as many as one compaction takes. */
   public static List<PackContent> contents(Namespace names, List<PackEntry> packs, int size) {
     List<PackContent> contents = new ArrayList<>();
-    int left = MOST_FILES;
+    int left = MAX_FILES;
     long bytes = 0;
     for (PackEntry pack : packs) {
       List<PackContent.File> files = new ArrayList<>();

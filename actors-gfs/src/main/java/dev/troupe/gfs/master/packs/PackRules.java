@@ -34,9 +34,9 @@ public final class PackRules {
 
   /** The terms for writers. A file must also fit into one chunk of its own. */
   static PackMessage.Packing terms(GfsSettings settings, long id) {
-    int most = (int) Math.min(settings.packs().maxFileSize(), settings.chunkSize());
+    int max = (int) Math.min(settings.packs().maxFileSize(), settings.chunkSize());
     return new PackMessage.Packing(
-        id, most, settings.replication(), settings.packs().closeAfter().toMillis() / 4);
+        id, max, settings.replication(), settings.packs().closeAfter().toMillis() / 4);
   }
 
   static Decision open(GfsSettings settings, OpenPack ask, long packId, long millis) {
@@ -153,7 +153,7 @@ public final class PackRules {
     return !pack.chunks().isEmpty()
         && range.offset() >= 0
         && range.length() > 0
-        && range.length() <= PackRange.MOST
+        && range.length() <= PackRange.MAX
         && range.end() <= pack.chunkSize();
   }
 

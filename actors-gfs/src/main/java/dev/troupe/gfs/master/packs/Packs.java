@@ -28,7 +28,7 @@ public final class Packs {
 
   private final TableSweep sweep = new TableSweep(PART);
 
-  /** By the id of an open pack, as far as this life of the master knows. */
+  /** By the id of an open pack, as far as this incarnation of the master knows. */
   private final TreeMap<Long, Long> heardNanos = new TreeMap<>();
 
   public Packs(GfsSettings settings) {
@@ -65,7 +65,7 @@ public final class Packs {
       return PackRules.move(state, ask);
     }
     PackMessage.OpenPack ask = (PackMessage.OpenPack) request;
-    // Writers leave the last room to compaction, so that it seldom has to overdraw a disk.
+    // Writers leave the last space to compaction, so that it seldom has to overdraw a disk.
     boolean allowed =
         ask.replication() == 0
             ? takesFiles()

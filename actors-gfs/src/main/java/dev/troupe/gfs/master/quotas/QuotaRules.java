@@ -32,7 +32,7 @@ import java.util.TreeSet;
 
 /**
  * Decides what a quota allows. One rule serves all requests: their events are tried out, and they
- * are refused if a use then has grown and is above its limit. So whatever frees room or stays
+ * are refused if a use then has grown and is above its limit. So whatever frees space or stays
  * within a folder is allowed, even above the limit.
  */
 public final class QuotaRules {
@@ -41,7 +41,7 @@ public final class QuotaRules {
   private static final int PAGE = 200;
 
   /** Deletions that one request makes final, so that other clients hardly wait. */
-  private static final int MOST_EXPIRED = 10_000;
+  private static final int MAX_EXPIRED = 10_000;
 
   /** The master does not know how full the last chunk of a file of records is. */
   private final long lastChunkBytes;
@@ -218,7 +218,7 @@ public final class QuotaRules {
     Totals left = quota.deleted();
     Iterator<Long> oldestFirst = table.deletions(quota.path());
     while ((isAbove(bytes(left), quota.bytes()) || isAbove(files(left), quota.files()))
-        && ids.size() < MOST_EXPIRED) {
+        && ids.size() < MAX_EXPIRED) {
       long id = oldestFirst.next();
       if (!oldestFirst.hasNext()) {
         break;

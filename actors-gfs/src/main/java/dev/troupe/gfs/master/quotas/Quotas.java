@@ -83,7 +83,7 @@ public final class Quotas {
     Draft draft = new Draft(table.holdingFor(target.get()), more, turn.nanos());
     forget(file.id());
     if (excess(table, draft).isPresent()) {
-      makeRoom(turn, Set.copyOf(draft.quotas()));
+      makeSpace(turn, Set.copyOf(draft.quotas()));
     }
     Optional<String> excess = excess(table, draft);
     if (excess.isEmpty() && !draft.quotas().isEmpty()) {
@@ -114,7 +114,7 @@ public final class Quotas {
   }
 
   /** The draft of a writer that was killed must not hold up the second try. */
-  private void makeRoom(Turn turn, Set<String> quotas) {
+  private void makeSpace(Turn turn, Set<String> quotas) {
     drafts.forEach(
         (id, draft) -> {
           if (turn.nanos() - draft.heardNanos() > silenceNanos

@@ -45,7 +45,7 @@ class CheckpointsTest {
                   "troupe.gfs.master { snapshot-events = 20, checkpoint-piece = 256, keep-deleted = 1h }")
               .withFallback(ConfigFactory.load()));
 
-  private record Look(Consumer<OperationLog> question) {}
+  private record Check(Consumer<OperationLog> question) {}
 
   private final Sim sim = Sim.seeded(1);
   private final TreeMap<Long, Answer> answers = new TreeMap<>();
@@ -86,8 +86,8 @@ class CheckpointsTest {
               message -> {
                 if (message instanceof MasterRequest request) {
                   master.tell(new MasterCommand.Heard(request));
-                } else if (message instanceof Look look) {
-                  look.question().accept(new OperationLog(context));
+                } else if (message instanceof Check check) {
+                  check.question().accept(new OperationLog(context));
                 } else {
                   seen.add(message);
                 }
@@ -125,21 +125,21 @@ class CheckpointsTest {
     }
   }
 
-  private List<Object> look(Consumer<OperationLog> question) {
+  private List<Object> check(Consumer<OperationLog> question) {
     seen.clear();
-    sim.node("master").tell(new Look(question));
+    sim.node("master").tell(new Check(question));
     sim.runFor(Duration.ofMillis(100));
     return List.copyOf(seen);
   }
 
   /** Null if there is none. */
   private Object snapshot(String id, long to) {
-    var found = ((LoadSnapshotResult) look(log -> log.load(id, 0, to)).get(0)).snapshot();
+    var found = ((LoadSnapshotResult) check(log -> log.load(id, 0, to)).get(0)).snapshot();
     return found.isEmpty() ? null : found.get().snapshot();
   }
 
   private List<GfsEvent> events() {
-    return look(log -> log.replay(1)).stream()
+    return check(log -> log.replay(1)).stream()
         .filter(ReplayedMessage.class::isInstance)
         .map(one -> (GfsEvent.Batch) ((ReplayedMessage) one).persistent().payload())
         .flatMap(batch -> batch.events().stream())
@@ -181,7 +181,7 @@ class CheckpointsTest {
 
     makeFolders(25);
     sim.runFor(Duration.ofSeconds(5));
-    look(log -> log.delete(OperationLog.CHECKPOINTS, 0, Long.MAX_VALUE));
+    check(log -> log.delete(OperationLog.CHECKPOINTS, 0, Long.MAX_VALUE));
     sim.node("master").crash();
     sim.node("master").restart();
 

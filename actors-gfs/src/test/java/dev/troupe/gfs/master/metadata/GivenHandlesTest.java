@@ -28,8 +28,8 @@ class GivenHandlesTest {
   @Test
   void theOldestRangesMergeAndLoseNoHandle() {
     GivenHandles given = new GivenHandles(List.of(0L), 0);
-    for (int life = 1; life <= GivenHandles.MOST_RANGES + 1; life++) {
-      given = given.with(3L * life);
+    for (int incarnation = 1; incarnation <= GivenHandles.MAX_RANGES + 1; incarnation++) {
+      given = given.with(3L * incarnation);
     }
     assertThat(LongStream.range(0, 10).filter(given::contains)).containsExactly(3L, 4L, 5L, 6L, 9L);
   }

@@ -171,11 +171,11 @@ class NamespaceModelTest {
     }
   }
 
-  private void collect(int expiring, int most) {
+  private void collect(int expiring, int max) {
     List<Deletion> oldest = deletions.subList(0, expiring);
     state = state.after(new GfsEvent.Expired(oldest.stream().map(Deletion::id).toList(), false), 6);
     oldest.clear();
-    state = state.after(new GfsEvent.Collected(most), 6);
+    state = state.after(new GfsEvent.Collected(max), 6);
     List<Long> garbage = new ArrayList<>();
     state.names().unnamed().after(0).forEach(file -> garbage.add(file.id()));
     state = state.after(new GfsEvent.Forgotten(garbage), 7);

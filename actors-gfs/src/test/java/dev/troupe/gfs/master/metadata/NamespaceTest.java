@@ -69,9 +69,9 @@ class NamespaceTest {
     return Reads.stat(state.names(), new Stat(null, 1, path));
   }
 
-  private Listing list(String path, String after, int most) {
+  private Listing list(String path, String after, int max) {
     return PackedListing.of(
-        Reads.list(state.names(), new ListFolder(null, 1, path, after, most, true)));
+        Reads.list(state.names(), new ListFolder(null, 1, path, after, max, true)));
   }
 
   private List<String> all(String path) {

@@ -86,9 +86,9 @@ class PackedTableTest {
     return new Key((long) random.nextInt(40) << (random.nextBoolean() ? 0 : 56), text(random, 7));
   }
 
-  private static String text(Random random, int most) {
+  private static String text(Random random, int max) {
     StringBuilder text = new StringBuilder();
-    for (int left = random.nextInt(most); left > 0; left--) {
+    for (int left = random.nextInt(max); left > 0; left--) {
       text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
     }
     return text.toString();

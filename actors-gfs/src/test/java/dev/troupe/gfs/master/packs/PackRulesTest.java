@@ -50,10 +50,10 @@ class PackRulesTest {
   private Turn turn = new Turn(Metadata.EMPTY, 0, 1);
   private Packs packs = new Packs(settings);
 
-  private static GfsSettings settings(int mostBytes) {
+  private static GfsSettings settings(int maxBytes) {
     return GfsSettings.of(
         ConfigFactory.parseString(
-                "troupe.gfs.packs { size = " + SIZE + ", max-file-size = " + mostBytes + " }")
+                "troupe.gfs.packs { size = " + SIZE + ", max-file-size = " + maxBytes + " }")
             .withFallback(ConfigFactory.load()));
   }
 

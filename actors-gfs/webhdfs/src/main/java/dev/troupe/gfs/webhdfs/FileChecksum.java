@@ -36,8 +36,8 @@ final class FileChecksum {
     byte[] array = bytes.toArrayUnsafe();
     int at = 0;
     while (at < array.length) {
-      long room = Math.min(BYTES_PER_CRC - inBlock % BYTES_PER_CRC, blockSize - inBlock);
-      int taken = (int) Math.min(room, array.length - at);
+      long space = Math.min(BYTES_PER_CRC - inBlock % BYTES_PER_CRC, blockSize - inBlock);
+      int taken = (int) Math.min(space, array.length - at);
       crc.update(array, at, taken);
       at += taken;
       inBlock += taken;

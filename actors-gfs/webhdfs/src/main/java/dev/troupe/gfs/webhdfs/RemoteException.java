@@ -26,7 +26,7 @@ final class RemoteException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(RemoteException.class);
-  private static final int MOST_SHOWN = 1000;
+  private static final int MAX_SHOWN = 1000;
 
   /**
    * The statuses are those of "Error Responses" in WebHDFS' manual. npm's client takes any other,
@@ -128,7 +128,7 @@ final class RemoteException extends RuntimeException {
     String cause = "WebHDFS: " + getMessage().replaceAll("[^ -~]", "?").replace(';', ',');
     ByteString body =
         ChunkedBody.chunk(((HttpEntity.Strict) whole.entity()).getData())
-            .concat(ByteString.fromString(cause).take(MOST_SHOWN));
+            .concat(ByteString.fromString(cause).take(MAX_SHOWN));
     // Pekko would finish a body that it knows to be chunked.
     return whole
         .addHeader(
@@ -145,7 +145,7 @@ final class RemoteException extends RuntimeException {
         HdfsJson.object()
             .put("exception", kind.javaClass.substring(kind.javaClass.lastIndexOf('.') + 1))
             .put("javaClassName", kind.javaClass)
-            .put("message", message.substring(0, Math.min(message.length(), MOST_SHOWN)));
+            .put("message", message.substring(0, Math.min(message.length(), MAX_SHOWN)));
     HttpResponse response = Responses.json("RemoteException", error).withStatus(kind.status);
     return kind == Kind.UNAUTHENTICATED
         ? response

@@ -30,7 +30,7 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
   private static final Pattern ORIGIN = Pattern.compile("(?i)^https?://[^/?]*");
   private static final Pattern SLASHES = Pattern.compile("//+");
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@$-]{0,63}");
-  private static final int MOST_PERMISSION = Integer.parseInt("1777", 8);
+  private static final int MAX_PERMISSION = Integer.parseInt("1777", 8);
 
   /** From the method and the target of the request line. */
   static Request parse(String method, String target) {
@@ -163,16 +163,16 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
     return given;
   }
 
-  Optional<Long> number(String name, long least, long most) {
-    return number(name, least, most, 10);
+  Optional<Long> number(String name, long min, long max) {
+    return number(name, min, max, 10);
   }
 
-  private Optional<Long> number(String name, long least, long most, int radix) {
+  private Optional<Long> number(String name, long min, long max, int radix) {
     // The protocol writes "null" for a number that is not given.
     Optional<String> text = text(name).filter(value -> !value.equals("null"));
     try {
       Optional<Long> number = text.map(value -> Long.parseLong(value, radix));
-      if (number.stream().allMatch(value -> value >= least && value <= most)) {
+      if (number.stream().allMatch(value -> value >= min && value <= max)) {
         return number;
       }
     } catch (NumberFormatException e) {
@@ -181,8 +181,7 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
     throw RemoteException.badParameter(
         name,
         "it is a number from %s to %s, not %s"
-            .formatted(
-                Long.toString(least, radix), Long.toString(most, radix), text.orElseThrow()));
+            .formatted(Long.toString(min, radix), Long.toString(max, radix), text.orElseThrow()));
   }
 
   long offset() {
@@ -196,7 +195,7 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
   }
 
   Optional<Integer> permission() {
-    return number("permission", 0, MOST_PERMISSION, 8).map(Long::intValue);
+    return number("permission", 0, MAX_PERMISSION, 8).map(Long::intValue);
   }
 
   Optional<Integer> replication() {

@@ -47,9 +47,9 @@ class RequestTest {
           "9223372036854775807",
           "9223372036854775808");
 
-  private static String some(Random random, List<String> parts, int most) {
+  private static String some(Random random, List<String> parts, int max) {
     return random
-        .ints(random.nextInt(most + 1), 0, parts.size())
+        .ints(random.nextInt(max + 1), 0, parts.size())
         .mapToObj(parts::get)
         .collect(Collectors.joining());
   }

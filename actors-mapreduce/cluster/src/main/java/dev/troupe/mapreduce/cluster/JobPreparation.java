@@ -43,7 +43,7 @@ public final class JobPreparation {
     return newId(Optional.empty(), className);
   }
 
-  /** An id of the owner's. It leaves room for the number of a chain's step. */
+  /** An id of the owner's. It leaves space for the number of a chain's step. */
   public static String newId(Optional<String> owner, String className) {
     String prefix = JobOwner.prefix(owner);
     int longest = Math.min(LONGEST_NAME, LONGEST_WITH_OWNER - prefix.length());

@@ -77,11 +77,11 @@ final class WorkerHost {
             node::clusterVersion,
             now -> status = now);
     ScratchFiles scratch = new ScratchFiles(setup.folder(), runner::processes, Optional.of(logs));
-    AccountRoom room =
-        new AccountRoom(
+    AccountSpace space =
+        new AccountSpace(
             DiskBudget.of(system).forScratch(MapReduceNode.ROLE, folder, scratch::bytes));
     system.systemActorOf(
-        restarting(Worker.create(setup, ScratchGuard.within(room, scratch))),
+        restarting(Worker.create(setup, ScratchGuard.within(space, scratch))),
         MapReduceActors.WORKER,
         Props.empty());
     system.systemActorOf(

@@ -134,11 +134,11 @@ public final class DeltaLog implements TableLog {
 
   /** It begins with the oldest version that the log can still make. */
   @Override
-  public List<Version> history(LogSource source, String path, int most) {
+  public List<Version> history(LogSource source, String path, int max) {
     LogFiles log = new LogFiles(source, path);
     LogSegment.Listing listing = Tables.await(log.list());
     long latest = listing.segment(OptionalLong.empty()).version();
-    long base = Math.max(listing.oldestCheckpoint(), latest - most);
+    long base = Math.max(listing.oldestCheckpoint(), latest - max);
     RowCount count =
         new RowCount(
             base < 0
@@ -147,7 +147,7 @@ public final class DeltaLog implements TableLog {
     List<Version> versions = new ArrayList<>();
     LogEntry.forEach(
         log,
-        listing.entries().tailMap(Math.max(base, latest - most + 1)).values(),
+        listing.entries().tailMap(Math.max(base, latest - max + 1)).values(),
         entry -> {
           OptionalLong before = entry.version() == base ? OptionalLong.empty() : count.total();
           entry.all("remove").forEach(count::remove);

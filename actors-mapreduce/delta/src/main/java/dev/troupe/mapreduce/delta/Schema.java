@@ -35,7 +35,7 @@ final class Schema {
   private static final Pattern DECIMAL =
       Pattern.compile("decimal\\(\\s*(\\d{1,2})\\s*,\\s*(\\d{1,2})\\s*\\)");
 
-  private static final int MOST_DIGITS = 38;
+  private static final int MAX_DIGITS = 38;
 
   /** The fields that hold a type. */
   static final List<String> INNER = List.of("type", "elementType", "keyType", "valueType");
@@ -158,7 +158,7 @@ final class Schema {
       case INT -> "integer";
       case TIME -> "string";
       case DECIMAL ->
-          column.precision() > MOST_DIGITS
+          column.precision() > MAX_DIGITS
               ? "string"
               : "decimal(" + column.precision() + "," + column.scale() + ")";
       case RECORD -> struct(column.children().stream().map(Schema::field));

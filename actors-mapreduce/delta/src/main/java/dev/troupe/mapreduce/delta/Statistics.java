@@ -38,7 +38,7 @@ final class Statistics {
   }
 
   String of(FileStatistics file) {
-    Map<String, Object> least = new LinkedHashMap<>();
+    Map<String, Object> min = new LinkedHashMap<>();
     Map<String, Object> greatest = new LinkedHashMap<>();
     Map<String, Object> missing = new LinkedHashMap<>();
     for (Column column : indexed) {
@@ -48,18 +48,18 @@ final class Statistics {
       String name = mapping.stored(column.name());
       missing.put(name, own.missing());
       if (column.kind() != Column.Kind.BYTES && own.missing() < file.rows()) {
-        least.put(name, bound(prefix(own.least(), false), 0));
+        min.put(name, bound(prefix(own.least(), false), 0));
         greatest.put(name, bound(prefix(own.greatest(), true), 999_999));
       }
     }
     return PlainText.json(
-        (least.containsValue(null) || greatest.containsValue(null)
+        (min.containsValue(null) || greatest.containsValue(null)
                 ? Action.of("numRecords", file.rows(), "nullCount", missing)
                 : Action.of(
                     "numRecords",
                     file.rows(),
                     "minValues",
-                    least,
+                    min,
                     "maxValues",
                     greatest,
                     "nullCount",

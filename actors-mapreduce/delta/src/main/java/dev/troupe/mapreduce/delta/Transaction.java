@@ -26,7 +26,7 @@ import org.apache.pekko.Done;
 final class Transaction {
 
   /** Each reads only the new entries, so that it keeps up with a busy writer. */
-  private static final int MOST_TRIES = 20;
+  private static final int MAX_TRIES = 20;
 
   private final JobFiles files;
   private final TableWrite write;
@@ -60,7 +60,7 @@ final class Transaction {
 
   /** Its notes; empty if other writers were first each time. */
   CompletionStage<Optional<Map<String, Long>>> commit(Snapshot table) {
-    return tries(table, MOST_TRIES);
+    return tries(table, MAX_TRIES);
   }
 
   private CompletionStage<Optional<Map<String, Long>>> tries(Snapshot table, int left) {

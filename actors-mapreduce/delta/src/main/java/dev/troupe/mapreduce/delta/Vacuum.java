@@ -28,7 +28,7 @@ final class Vacuum {
   /** One step of GFS changes at most 20,000 names. */
   private static final int AT_ONCE = 4_000;
 
-  private static final int MOST_TRIES = 20;
+  private static final int MAX_TRIES = 20;
 
   private final JobFiles files;
   private final LogFiles log;
@@ -37,7 +37,7 @@ final class Vacuum {
   private LogSegment.Listing listing;
   private Snapshot table;
 
-  /** The paths that versions after the first look have named. */
+  /** The paths that versions after the first check have named. */
   private final Set<String> touched = new HashSet<>();
 
   Vacuum(JobFiles files, String table, TableLog.Retention retention, String folder) {
@@ -148,7 +148,7 @@ final class Vacuum {
   }
 
   private List<String> delete(List<String> paths) {
-    for (int left = MOST_TRIES; left > 0; left--) {
+    for (int left = MAX_TRIES; left > 0; left--) {
       List<String> unused = paths.stream().filter(path -> !touched.contains(path)).toList();
       Action info =
           LogEntry.provenance(

@@ -109,11 +109,11 @@ class TableRulesTest {
         .isEqualTo(expected);
   }
 
-  private static JsonValue statistics(Snapshot table, Object least, Object greatest) {
+  private static JsonValue statistics(Snapshot table, Object min, Object greatest) {
     var file =
         new FileStatistics(
             2,
-            Map.of("id", new FileStatistics.OfColumn(0, least, greatest)),
+            Map.of("id", new FileStatistics.OfColumn(0, min, greatest)),
             Constraints.of(Map.of()));
     return JsonValue.parse(
         new Statistics(table.shape(), ColumnMapping.NONE, table.properties()).of(file));

@@ -15,8 +15,8 @@ final class Filters {
     return between(column, value, value);
   }
 
-  static Term between(String column, Object least, Object greatest) {
-    return new Term(column, List.of(new Range(least, true, greatest, true)));
+  static Term between(String column, Object min, Object greatest) {
+    return new Term(column, List.of(new Range(min, true, greatest, true)));
   }
 
   /** One or two ranges whose ends are open, or among these values. */
@@ -25,11 +25,11 @@ final class Filters {
         column,
         Stream.generate(
                 () -> {
-                  Object least = end(values, random);
+                  Object min = end(values, random);
                   return random.nextBoolean()
-                      ? new Range(least, true, least, true)
+                      ? new Range(min, true, min, true)
                       : new Range(
-                          least, random.nextBoolean(), end(values, random), random.nextBoolean());
+                          min, random.nextBoolean(), end(values, random), random.nextBoolean());
                 })
             .limit(1 + random.nextInt(2))
             .toList());

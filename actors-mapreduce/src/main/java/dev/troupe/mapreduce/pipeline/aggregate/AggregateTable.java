@@ -40,7 +40,7 @@ final class AggregateTable extends GroupTable implements Scope {
   private final Cells cells = new Cells();
   private final List<Receiver> receivers = new ArrayList<>();
   private final States[] states;
-  private final int[] groups = new int[RowBatch.MOST_ROWS];
+  private final int[] groups = new int[RowBatch.MAX_ROWS];
   private final Codec<Object> keys;
   private final ByteSink order;
   private final ByteSink value;

@@ -22,13 +22,13 @@ import java.util.function.Function;
 public record Aggregation(
     RowType rows, GroupKey key, List<Aggregator> aggregators, ResultRow result, Site site)
     implements Shuffle {
-  private static final int MOST_AGGREGATES = 255;
+  private static final int MAX_AGGREGATES = 255;
 
   /** Throws the user's mistake if the aggregates cannot take such rows. */
   public static Shuffle of(
       RowType rows, GroupKey key, List<Aggregator> aggregators, ResultRow result, Site site) {
-    if (aggregators.size() > MOST_AGGREGATES) {
-      throw site.mistake("there can be at most " + MOST_AGGREGATES + " aggregates at once");
+    if (aggregators.size() > MAX_AGGREGATES) {
+      throw site.mistake("there can be at most " + MAX_AGGREGATES + " aggregates at once");
     }
     aggregators.forEach(aggregator -> aggregator.check(rows));
     return new Aggregation(rows, key, aggregators, result, site);

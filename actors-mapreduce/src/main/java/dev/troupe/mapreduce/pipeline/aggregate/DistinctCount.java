@@ -52,11 +52,11 @@ public final class DistinctCount extends Aggregator {
     private final Scope.Channel channel;
     private final Count.Counts counts;
     private final ByteSink bytes;
-    private final KeyTable.Batch entries = new KeyTable.Batch(RowBatch.MOST_ROWS);
-    private final int[] groupOfEntry = new int[RowBatch.MOST_ROWS];
+    private final KeyTable.Batch entries = new KeyTable.Batch(RowBatch.MAX_ROWS);
+    private final int[] groupOfEntry = new int[RowBatch.MAX_ROWS];
 
     /** Where each entry has its value. */
-    private final int[] offsets = new int[RowBatch.MOST_ROWS];
+    private final int[] offsets = new int[RowBatch.MAX_ROWS];
 
     /** Each value behind the number of its group. */
     private final KeyTable sent = new KeyTable();

@@ -257,7 +257,7 @@ abstract class ExactSums {
     private static final int ONLY_PARTS = 2;
 
     /** The correction of a quotient above this is as precise as a double can be. */
-    private static final double LEAST_QUOTIENT = 0x1p-800;
+    private static final double MIN_QUOTIENT = 0x1p-800;
 
     /** Far more than the error of that correction. */
     private static final double DOUBT = 0x1p-30;
@@ -378,7 +378,7 @@ abstract class ExactSums {
       double correction = (Math.fma(-quotient, (double) count, sum) + error) / count;
       double mean = quotient + correction * (1 + DOUBT);
       return count < EXACT
-              && Math.abs(quotient) > LEAST_QUOTIENT
+              && Math.abs(quotient) > MIN_QUOTIENT
               && mean == quotient + correction * (1 - DOUBT)
           ? mean
           : super.mean(group, count);

@@ -58,7 +58,7 @@ public final class Present extends Aggregator {
     private final Cells cells;
     private final States states;
     private final int any;
-    private final int[] present = new int[RowBatch.MOST_ROWS];
+    private final int[] present = new int[RowBatch.MAX_ROWS];
 
     IfAny(Cells cells, States states) {
       this.cells = cells;

@@ -14,7 +14,7 @@ final class BuildTable {
   static final int NONE = -1;
 
   /** Up to this weight each row is decoded once, however many partners it has. */
-  private static final int MOST_DECODED = 2 << 20;
+  private static final int MAX_DECODED = 2 << 20;
 
   private final Codec<Object> codec;
   private final Entries entry = new Entries(Collections.emptyIterator());
@@ -49,7 +49,7 @@ final class BuildTable {
       hashes[size] = KeyHash.of(from.block, from.key, from.keyLength);
       weight += from.size() + INDEX_BYTES;
     }
-    decoded = weight <= MOST_DECODED ? new Object[size] : null;
+    decoded = weight <= MAX_DECODED ? new Object[size] : null;
     heads = new int[Integer.highestOneBit(size + 1) << 1];
     following = new int[size];
     Arrays.fill(heads, NONE);

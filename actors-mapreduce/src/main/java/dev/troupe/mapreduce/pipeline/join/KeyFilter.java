@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class KeyFilter {
 
   /** 8 MiB. A filter begins with so many, since nobody knows the number of different keys. */
-  private static final int MOST_WORDS = 1 << 20;
+  private static final int MAX_WORDS = 1 << 20;
 
   /** With this share of its bits set, about one absent key in a hundred passes. */
   private static final double SPARSE = 0.3;
@@ -26,7 +26,7 @@ final class KeyFilter {
   private final long[] words;
 
   KeyFilter() {
-    this(new long[MOST_WORDS]);
+    this(new long[MAX_WORDS]);
   }
 
   private KeyFilter(long[] words) {

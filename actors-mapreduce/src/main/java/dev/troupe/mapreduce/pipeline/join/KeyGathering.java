@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public record KeyGathering(JoinSpec join) implements Shuffle {
 
   /** The least {@code record.max-bytes} with which it works. */
-  public static final int LEAST_PIECE = 1 << 10;
+  public static final int MIN_PIECE = 1 << 10;
 
   private static final int PIECE = 16 << 10;
 

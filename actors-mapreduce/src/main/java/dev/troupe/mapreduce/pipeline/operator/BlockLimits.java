@@ -21,7 +21,7 @@ public record BlockLimits(int header, int full, int most) {
     return new BlockLimits(header, Math.min(size, most), most);
   }
 
-  /** An empty buffer, which has room for one more row until it is full. */
+  /** An empty buffer, which has space for one more row until it is full. */
   public ByteSink newSink() {
     return new ByteSink(full + most);
   }

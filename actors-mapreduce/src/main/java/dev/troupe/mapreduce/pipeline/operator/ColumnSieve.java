@@ -28,7 +28,7 @@ public final class ColumnSieve implements Sieve {
   private final Sink sink;
 
   private final ColumnValues[] values;
-  private final int[] chosen = new int[RowBatch.MOST_ROWS];
+  private final int[] chosen = new int[RowBatch.MAX_ROWS];
   private RuntimeException failure;
   private long seen;
   private long dropped;

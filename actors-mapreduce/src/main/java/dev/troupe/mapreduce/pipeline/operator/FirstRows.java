@@ -35,7 +35,7 @@ final class FirstRows extends GroupTable {
   private final List<BiConsumer<Object, ByteSink>> orderOfValues;
   private final Codec<Object> codec;
   private final List<Codec<Object>> parts;
-  private final int[] groupOfRow = new int[RowBatch.MOST_ROWS];
+  private final int[] groupOfRow = new int[RowBatch.MAX_ROWS];
   private final ByteSink order;
   private final ByteSink value;
   private final ByteSink wholeKey;

@@ -12,7 +12,7 @@ public final class GroupSender implements Sink {
   private static final long SMALL_BYTES = 256 << 10;
 
   /** With fewer rows for each pair, a large table costs more than the blocks that it saves. */
-  private static final double LEAST_REDUCTION = 1.5;
+  private static final double MIN_REDUCTION = 1.5;
 
   private final GroupTable table;
   private final Pairs out;
@@ -59,7 +59,7 @@ public final class GroupSender implements Sink {
 
   private void drain() {
     table.drain();
-    if (out instanceof PairBlocks && rows < LEAST_REDUCTION * pairs) {
+    if (out instanceof PairBlocks && rows < MIN_REDUCTION * pairs) {
       limit = Math.min(limit, SMALL_BYTES);
     }
   }

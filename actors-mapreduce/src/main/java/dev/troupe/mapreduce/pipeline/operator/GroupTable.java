@@ -25,7 +25,7 @@ public abstract class GroupTable {
   /** While there are few groups, a key's object finds its number sooner than its bytes do. */
   private static final int RECENT = 4_096;
 
-  private static final int MOST_RECENT_BYTES = 64;
+  private static final int MAX_RECENT_BYTES = 64;
   private static final int PREFETCHED = 64;
 
   private final KeyTable keys = new KeyTable();
@@ -35,7 +35,7 @@ public abstract class GroupTable {
   private final Function<Object, Object> keyOf;
   private final Codec<Object> codec;
   private final List<Codec<Object>> parts;
-  private final KeyTable.Batch together = new KeyTable.Batch(RowBatch.MOST_ROWS);
+  private final KeyTable.Batch together = new KeyTable.Batch(RowBatch.MAX_ROWS);
   private final ByteSink key;
   private final ByteSink written = Task.unboundedSink();
 
@@ -96,7 +96,7 @@ public abstract class GroupTable {
   /** Reads the memory of the group's result, and returns something that depends on it. */
   protected abstract long touch(int group);
 
-  /** Makes room for a new group. */
+  /** Makes space for a new group. */
   protected abstract void begin(int group);
 
   /** Forgets the results of all groups. */
@@ -204,7 +204,7 @@ public abstract class GroupTable {
       return recentGroups[slot];
     }
     int group = encoded(value);
-    if (key.length() <= MOST_RECENT_BYTES) {
+    if (key.length() <= MAX_RECENT_BYTES) {
       recentKeys[slot] = value;
       recentGroups[slot] = group;
     }
@@ -241,7 +241,7 @@ public abstract class GroupTable {
     charged += count;
   }
 
-  /** The memory that it takes, with the room that its arrays have to spare. */
+  /** The memory that it takes, with the space that its arrays have to spare. */
   protected final long bytes() {
     long used = keys.bytes() + charged;
     return used + used / 4;

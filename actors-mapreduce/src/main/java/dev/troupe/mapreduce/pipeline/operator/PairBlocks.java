@@ -26,9 +26,9 @@ public final class PairBlocks implements Pairs {
   private static final int HEADER = 2;
   private static final int LONG_LENGTH = 255;
 
-  private static final int LEAST_BLOCK = 128;
+  private static final int MIN_BLOCK = 128;
   private static final int LARGEST_BLOCK = 16 << 10;
-  private static final int MOST_BUCKETS = 256;
+  private static final int MAX_BUCKETS = 256;
 
   private final Task task;
   private final boolean spreadsOrders;
@@ -58,10 +58,10 @@ public final class PairBlocks implements Pairs {
     this.task = task;
     this.spreadsOrders = spreadsOrders;
     partitions = task.partitions();
-    buckets = Math.max(Math.max(1, MOST_BUCKETS / partitions), Math.min(64, 4_096 / partitions));
+    buckets = Math.max(Math.max(1, MAX_BUCKETS / partitions), Math.min(64, 4_096 / partitions));
     blocks = new ByteSink[partitions * buckets];
     long share = task.memory() / 64 / blocks.length;
-    blockBytes = (int) Math.max(LEAST_BLOCK, Math.min(LARGEST_BLOCK, share));
+    blockBytes = (int) Math.max(MIN_BLOCK, Math.min(LARGEST_BLOCK, share));
     mostBytes = InputParameters.maxRecord(task.parameters());
     key = task.newSink();
     addresses = new byte[partitions][];

@@ -52,7 +52,7 @@ public sealed interface ValueSet extends Serializable {
   /** Single values, sorted. */
   record Listed(List<Object> values) implements ValueSet {
     /** Each task is told the ranges, so neighbours share one where there are more values. */
-    private static final int MOST_RANGES = 100;
+    private static final int MAX_RANGES = 100;
 
     @Override
     public ValueSet map(UnaryOperator<Object> convert) {
@@ -66,7 +66,7 @@ public sealed interface ValueSet extends Serializable {
 
     @Override
     public List<RowFilter.Range> ranges() {
-      int each = (values.size() + MOST_RANGES - 1) / MOST_RANGES;
+      int each = (values.size() + MAX_RANGES - 1) / MAX_RANGES;
       List<RowFilter.Range> ranges = new ArrayList<>();
       for (int from = 0; from < values.size(); from += each) {
         int last = Math.min(values.size(), from + each) - 1;

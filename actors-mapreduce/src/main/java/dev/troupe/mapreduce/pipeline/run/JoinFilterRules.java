@@ -29,16 +29,16 @@ final class JoinFilterRules {
   private static final String ALWAYS = "always";
 
   /** To shuffle less takes about as long as the further job. */
-  private static final long LEAST_LEFT_BYTES = 64 << 20;
+  private static final long MIN_LEFT_BYTES = 64 << 20;
 
   /** The right rows are stored once more, which must cost little if all left rows match. */
-  private static final int LEAST_RATIO = 3;
+  private static final int MIN_RATIO = 3;
 
   /** One task takes the hashes of all right rows, and more would mostly overfill the filter. */
-  private static final long MOST_RIGHT_BYTES = 8L << 30;
+  private static final long MAX_RIGHT_BYTES = 8L << 30;
 
-  /** Leaves room for the largest filter beside a task's broadcast tables and buffers. */
-  private static final long LEAST_QUARTER_OF_HEAP = 32 << 20;
+  /** Leaves space for the largest filter beside a task's broadcast tables and buffers. */
+  private static final long MIN_QUARTER_OF_HEAP = 32 << 20;
 
   private JoinFilterRules() {}
 
@@ -52,7 +52,7 @@ final class JoinFilterRules {
     String mode = mode(parameters);
     // Two jobs could read two versions of an input that both tables have.
     if (mode.equals(NEVER)
-        || InputParameters.maxRecord(parameters) < KeyGathering.LEAST_PIECE
+        || InputParameters.maxRecord(parameters) < KeyGathering.MIN_PIECE
         || !Collections.disjoint(paths(join.left(), inputs), paths(join.right(), inputs))) {
       return false;
     }
@@ -60,7 +60,7 @@ final class JoinFilterRules {
       return true;
     }
     Set<Integer> filtered = filteredStages(plan);
-    return Task.quarterOfHeap(parameters) >= LEAST_QUARTER_OF_HEAP
+    return Task.quarterOfHeap(parameters) >= MIN_QUARTER_OF_HEAP
         && join.right().stream().allMatch(feed -> isFiltered(feed, filtered));
   }
 
@@ -70,9 +70,9 @@ final class JoinFilterRules {
       return true;
     }
     long left = join.left().stream().filter(feed -> feed.flow() != null).mapToLong(bytes).sum();
-    return left >= LEAST_LEFT_BYTES
+    return left >= MIN_LEFT_BYTES
         && join.right().stream().mapToLong(bytes).sum()
-            <= Math.min(MOST_RIGHT_BYTES, left / LEAST_RATIO);
+            <= Math.min(MAX_RIGHT_BYTES, left / MIN_RATIO);
   }
 
   private static List<String> paths(List<Stage.Feed> feeds, List<String> inputs) {

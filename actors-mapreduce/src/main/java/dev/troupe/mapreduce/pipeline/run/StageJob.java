@@ -83,9 +83,9 @@ public record StageJob(
 
   static final String REDUCERS = "job.reducers";
   static final int USUAL_REDUCERS = 4;
-  private static final int MOST_REDUCERS = 10_000;
+  private static final int MAX_REDUCERS = 10_000;
   private static final int BUCKETS_PER_REDUCER = 64;
-  private static final int MOST_BUCKETS = 16_384;
+  private static final int MAX_BUCKETS = 16_384;
 
   static String broadcastFile(int stage) {
     return BROADCAST_FILE + stage;
@@ -97,9 +97,9 @@ public record StageJob(
    */
   static JobSpec writer(Destination.Result result, Parameters parameters) {
     long reducers = parameters.get(REDUCERS, 1);
-    if (reducers < 1 || reducers > MOST_REDUCERS) {
+    if (reducers < 1 || reducers > MAX_REDUCERS) {
       throw new InvalidJobException(
-          "a pipeline needs job.reducers of at least 1, and at most " + MOST_REDUCERS);
+          "a pipeline needs job.reducers of at least 1, and at most " + MAX_REDUCERS);
     }
     Job writer = job -> writeResult(result, job.mapper(StageMapper.class).mapOnly());
     try {
@@ -134,7 +134,7 @@ public record StageJob(
     Map<String, String> all = new TreeMap<>(given.asMap());
     all.put(PipelineStage.OUTPUT, target);
     long buckets = BUCKETS_PER_REDUCER * given.get(REDUCERS, USUAL_REDUCERS);
-    all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MOST_BUCKETS, buckets)));
+    all.put(BucketJoin.BUCKETS, String.valueOf(Math.min(MAX_BUCKETS, buckets)));
     all.put(BroadcastJoin.LIMIT, String.valueOf(Task.quarterOfHeap(given)));
     if (!(last().end() instanceof Destination.Result)) {
       all.keySet().removeIf(name -> name.startsWith("output."));

@@ -50,7 +50,7 @@ record StageTask(
     boolean isLater)
     implements Task {
   /** With more, the arrays of a table could outgrow their index. */
-  private static final long MOST_MEMORY = 4L << 30;
+  private static final long MAX_MEMORY = 4L << 30;
 
   StageTask(Context<Object, Object> context, Path scratch) {
     this(
@@ -156,7 +156,7 @@ record StageTask(
   public boolean receivesBlocks() {
     return !isLater
         && parameters().asMap().containsKey(PipelineStage.BLOCKS)
-        && InputParameters.maxRecord(parameters()) >= KeyGathering.LEAST_PIECE;
+        && InputParameters.maxRecord(parameters()) >= KeyGathering.MIN_PIECE;
   }
 
   @Override
@@ -167,7 +167,7 @@ record StageTask(
   @Override
   public long memory() {
     long asked = 4 * Task.quarterOfHeap(parameters());
-    long heap = Math.min(MOST_MEMORY, Math.min(asked, Runtime.getRuntime().maxMemory()));
+    long heap = Math.min(MAX_MEMORY, Math.min(asked, Runtime.getRuntime().maxMemory()));
     return StageClasses.hasBroadcasts(parameters().asMap()) ? heap / 2 : heap;
   }
 

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 
 /** One component's values in some rows of a batch. Stored numbers stay numbers. */
 public final class ColumnValues {
-  private static final int[] IN_ORDER = IntStream.range(0, RowBatch.MOST_ROWS).toArray();
+  private static final int[] IN_ORDER = IntStream.range(0, RowBatch.MAX_ROWS).toArray();
 
-  private final int[] ownCodes = new int[RowBatch.MOST_ROWS];
+  private final int[] ownCodes = new int[RowBatch.MAX_ROWS];
 
   /** For each row the place of its value among the entries. */
   private int[] codes;

@@ -17,7 +17,7 @@ public final class ComponentColumn {
   private final ColumnVector vector;
   private final Conversion conversion;
   private final boolean needsNoConversion;
-  private final Object[] objects = new Object[RowBatch.MOST_ROWS];
+  private final Object[] objects = new Object[RowBatch.MAX_ROWS];
 
   /** The values without their {@code Optional}s; null for a missing value. */
   private final Object[] plain;
@@ -31,9 +31,9 @@ public final class ComponentColumn {
     this.field = field;
     this.vector = vector;
     this.conversion = conversion;
-    plain = field.optional() ? new Object[RowBatch.MOST_ROWS] : objects;
+    plain = field.optional() ? new Object[RowBatch.MAX_ROWS] : objects;
     needsNoConversion = field.declared() == null && field.kind() == stored.kind();
-    numbers = RecordCode.takesNumbers(type) ? new long[RowBatch.MOST_ROWS] : null;
+    numbers = RecordCode.takesNumbers(type) ? new long[RowBatch.MAX_ROWS] : null;
   }
 
   /** Has one value for all rows. */
@@ -115,15 +115,15 @@ public final class ComponentColumn {
   }
 
   /** No value of the last {@link #fill} has a longer encoding. */
-  long mostBytes(int count) {
+  long maxBytes(int count) {
     if (numbers != null || (needsNoConversion && vector != null && vector.hasNumbers())) {
       return SCALAR_BYTES;
     }
-    long most = 0;
+    long max = 0;
     for (int i = 0; i < count; i++) {
-      most = Math.max(most, furtherBytes(objects[i]));
+      max = Math.max(max, furtherBytes(objects[i]));
     }
-    return SCALAR_BYTES + most;
+    return SCALAR_BYTES + max;
   }
 
   /** A value of any other type counts as too long for every limit. */

@@ -7,7 +7,7 @@ import java.util.function.LongPredicate;
 public final class KeySieve implements Sieve {
 
   private final int component;
-  private final long mostRowBytes;
+  private final long maxRowBytes;
   private final LongPredicate wanted;
   private long dropped;
 
@@ -15,11 +15,11 @@ public final class KeySieve implements Sieve {
    * For records whose making runs no code of the user.
    *
    * @param component the position of the key, which is an {@code int} or a {@code long}
-   * @param mostRowBytes the mapper may fail on a row whose encoding is longer
+   * @param maxRowBytes the mapper may fail on a row whose encoding is longer
    */
-  public KeySieve(int component, long mostRowBytes, LongPredicate wanted) {
+  public KeySieve(int component, long maxRowBytes, LongPredicate wanted) {
     this.component = component;
-    this.mostRowBytes = mostRowBytes;
+    this.maxRowBytes = maxRowBytes;
     this.wanted = wanted;
   }
 
@@ -45,7 +45,7 @@ public final class KeySieve implements Sieve {
         if (column != components.get(component) && column.surelyFits(rows, count)) {
           bytes += ComponentColumn.SCALAR_BYTES;
         } else if (column.fill(rows, count)) {
-          bytes += column.mostBytes(count);
+          bytes += column.maxBytes(count);
         } else {
           return false;
         }
@@ -53,7 +53,7 @@ public final class KeySieve implements Sieve {
     } catch (RuntimeException reportedWithItsRow) {
       return false;
     }
-    return bytes <= mostRowBytes;
+    return bytes <= maxRowBytes;
   }
 
   @Override

@@ -13,15 +13,15 @@ import java.util.stream.IntStream;
  * their records alike.
  */
 public final class RecordBatch {
-  private static final int[] ALL = IntStream.range(0, RowBatch.MOST_ROWS).toArray();
+  private static final int[] ALL = IntStream.range(0, RowBatch.MAX_ROWS).toArray();
 
   private final RowBatch batch;
   private final RecordCode.Lazy generated;
   private final List<ComponentColumn> components;
   private final Object[] arrays;
   private final List<DictionaryFilter> filters = new ArrayList<>();
-  private final int[] chosen = new int[RowBatch.MOST_ROWS];
-  private final Object[] records = new Object[RowBatch.MOST_ROWS];
+  private final int[] chosen = new int[RowBatch.MAX_ROWS];
+  private final Object[] records = new Object[RowBatch.MAX_ROWS];
 
   /** Null if there is none. */
   private final Sieve sieve;

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.task.batch;
 
 /** The rows that were decoded together with a file's current row. One object serves all batches. */
 public interface RowBatch {
-  int MOST_ROWS = 512;
+  int MAX_ROWS = 512;
 
   /** A column's vector, which is one object for all batches. */
   ColumnVector vector(int column);

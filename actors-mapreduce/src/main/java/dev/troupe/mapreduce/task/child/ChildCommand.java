@@ -52,7 +52,7 @@ final class ChildCommand {
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
   /** A heap that has to grow is collected whole each time. What is never used takes no memory. */
-  private static final int MOST_INITIAL_MEGABYTES = 512;
+  private static final int MAX_INITIAL_MEGABYTES = 512;
 
   private final List<String> options = new ArrayList<>(OPTIONS);
 
@@ -122,7 +122,7 @@ final class ChildCommand {
       int heapMegabytes, boolean warmUp, Path temporary, Path statusFile, Path socket) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Xms" + Math.min(heapMegabytes, MOST_INITIAL_MEGABYTES) + "m");
+    command.add("-Xms" + Math.min(heapMegabytes, MAX_INITIAL_MEGABYTES) + "m");
     command.add("-Xmx" + heapMegabytes + "m");
     command.add("-Djava.io.tmpdir=" + temporary);
     command.addAll(options);

@@ -31,7 +31,7 @@ final class ChildProcess {
   private static final String TEMPORARY = "tmp";
 
   /** Of a sandboxed JVM's answer, whose counters and trace travel in the worker's reports. */
-  private static final int MOST_ANSWER_BYTES = 1 << 20;
+  private static final int MAX_ANSWER_BYTES = 1 << 20;
 
   private final ProcessGroup group;
   private final Container container;
@@ -204,7 +204,7 @@ final class ChildProcess {
       SocketChannel channel = channel();
       orders = new Frames.Writer<>(channel, ChildOrder.class);
       answers = new Frames.Reader<>(channel, ChildAnswer.class);
-      sandboxed.ifPresent(any -> answers.limitTo(MOST_ANSWER_BYTES));
+      sandboxed.ifPresent(any -> answers.limitTo(MAX_ANSWER_BYTES));
     }
   }
 

@@ -37,12 +37,12 @@ public record ChildSettings(
     return value;
   }
 
-  private static long bytes(Config config, String key, long least, long most) {
-    return checked(config, key, config.getBytes(PATH + key), least, most);
+  private static long bytes(Config config, String key, long min, long max) {
+    return checked(config, key, config.getBytes(PATH + key), min, max);
   }
 
-  private static long number(Config config, String key, long least, long most) {
-    return checked(config, key, config.getLong(PATH + key), least, most);
+  private static long number(Config config, String key, long min, long max) {
+    return checked(config, key, config.getLong(PATH + key), min, max);
   }
 
   private static Duration duration(Config config, String key) {
@@ -51,12 +51,12 @@ public record ChildSettings(
     return value;
   }
 
-  private static long checked(Config config, String key, long value, long least, long most) {
-    if (value < least || value > most) {
+  private static long checked(Config config, String key, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new ConfigException.BadValue(
           config.getValue(PATH + key).origin(),
           PATH + key,
-          "must be from %s to %s, not %s".formatted(least, most, value));
+          "must be from %s to %s, not %s".formatted(min, max, value));
     }
     return value;
   }

@@ -133,7 +133,7 @@ final class Children implements JobProcesses {
     long began = System.nanoTime();
     while (true) {
       Optional<Idle> found = find(owner, demand).or(() -> find(Optional.empty(), demand));
-      long left = began + patience(demand).toNanos() - System.nanoTime();
+      long left = began + timeout(demand).toNanos() - System.nanoTime();
       if (found.isPresent() || left <= 0) {
         return found;
       }
@@ -146,7 +146,7 @@ final class Children implements JobProcesses {
     }
   }
 
-  private Duration patience(ChildDemand demand) {
+  private Duration timeout(ChildDemand demand) {
     Predicate<Idle> suits = one -> one.child.suits(demand);
     if (unloading.stream().anyMatch(suits)) {
       return FOR_UNLOADING;

@@ -17,7 +17,7 @@ public final class Frames {
   private static final int MARK = 0x74726f75;
 
   /** Bytes of one message. */
-  public static final int MOST = 64 << 20;
+  public static final int MAX = 64 << 20;
 
   private static final int HEAD = 2 * Integer.BYTES;
 
@@ -27,7 +27,7 @@ public final class Frames {
   public static final class Writer<T> {
     private final WritableByteChannel out;
     private final Codec<T> codec;
-    private final ByteSink bytes = new ByteSink(MOST);
+    private final ByteSink bytes = new ByteSink(MAX);
 
     public Writer(WritableByteChannel out, Class<T> type) {
       this(out, Codecs.<T>of(type));
@@ -53,7 +53,7 @@ public final class Frames {
   public static final class Reader<T> {
     private final ReadableByteChannel in;
     private final Codec<T> codec;
-    private int most = MOST;
+    private int max = MAX;
 
     public Reader(ReadableByteChannel in, Class<T> type) {
       this(in, Codecs.<T>of(type));
@@ -74,9 +74,9 @@ public final class Frames {
       ByteBuffer head = next(HEAD);
       int mark = head.getInt(0);
       int length = mark == MARK ? head.getInt(Integer.BYTES) : -1;
-      if (length > most && length <= MOST) {
-        throw new BreachException("its message has more than " + most + " bytes", null);
-      } else if (length < 0 || length > MOST) {
+      if (length > max && length <= MAX) {
+        throw new BreachException("its message has more than " + max + " bytes", null);
+      } else if (length < 0 || length > MAX) {
         throw new BreachException("%08x is no beginning of a message".formatted(mark), null);
       }
       byte[] bytes = next(length).array();
@@ -88,7 +88,7 @@ public final class Frames {
     }
 
     void limitTo(int bytes) {
-      most = bytes;
+      max = bytes;
     }
 
     private ByteBuffer next(int length) throws IOException {

@@ -31,7 +31,7 @@ final class ProcessGroup {
   private static final Duration TO_DIE = Duration.ofSeconds(10);
 
   /** Programs outside the process group can start others until each is killed by itself. */
-  private static final int MOST_ROUNDS = 20;
+  private static final int MAX_ROUNDS = 20;
 
   /**
    * Sends the group each signal that a line names. Kills it after KILL, or when its input ends
@@ -175,7 +175,7 @@ final class ProcessGroup {
     // Only a signal to the whole group also reaches a program that is just being started.
     watchdog.ifPresent(ProcessGroup::tellToKill);
     Set<ProcessHandle> signalled = new HashSet<>();
-    for (int round = 0; round < MOST_ROUNDS && signalled.addAll(programs); round++) {
+    for (int round = 0; round < MAX_ROUNDS && signalled.addAll(programs); round++) {
       programs.forEach(ProcessHandle::destroyForcibly);
       programs = programs();
     }

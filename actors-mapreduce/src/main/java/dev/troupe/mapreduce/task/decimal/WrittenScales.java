@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A file's note of the zeros with which its decimals were written. A {@code decimal(38, 18)} has
- * room for any later day's values, but stores 12.50 and 12.5 alike.
+ * space for any later day's values, but stores 12.50 and 12.5 alike.
  *
  * @param scales by a column's path: for each number of digits that a fraction needs, how many it
  *     was written with

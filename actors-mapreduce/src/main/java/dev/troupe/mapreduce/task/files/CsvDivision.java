@@ -19,7 +19,7 @@ final class CsvDivision {
   private static final int BLOCK = 4 << 20;
 
   /** Each task is told all cuts. */
-  private static final int MOST_CUTS = 1_000;
+  private static final int MAX_CUTS = 1_000;
 
   private final JobSpec job;
   private final long splitBytes;
@@ -31,7 +31,7 @@ final class CsvDivision {
     this.job = job;
     this.splitBytes = splitBytes;
     this.read = read;
-    bytesLeft = Math.min(Inputs.scanBytes(job), MOST_CUTS * splitBytes);
+    bytesLeft = Math.min(Inputs.scanBytes(job), MAX_CUTS * splitBytes);
   }
 
   /** The cuts of those files that have any. */
@@ -71,8 +71,8 @@ final class CsvDivision {
         done -> finder.position() == to ? scan(file, finder) : completedFuture(null));
   }
 
-  private CompletionStage<byte[]> read(Split file, long from, int most) {
-    long to = Math.min(file.fileLength(), from + most);
+  private CompletionStage<byte[]> read(Split file, long from, int max) {
+    long to = Math.min(file.fileLength(), from + max);
     bytesLeft -= to - from;
     return read.apply(new Split(file.path(), from, to, file.fileLength(), file.fileId()));
   }

@@ -18,7 +18,7 @@ public final class InputNotes {
   private static final String EMPTY = "input without files: ";
 
   /** Any further inputs without files are counted together. */
-  private static final int MOST_NAMED = 20;
+  private static final int MAX_NAMED = 20;
 
   private static final String OTHERS = "...";
   private static final int LONGEST_PATH = 1_000;
@@ -36,7 +36,7 @@ public final class InputNotes {
         notes.merge(Counters.SKIPPED_FILES, listing.skipped(), Long::sum);
       }
       for (String input : listing.empty()) {
-        boolean named = notes.size() < MOST_NAMED && input.length() <= LONGEST_PATH;
+        boolean named = notes.size() < MAX_NAMED && input.length() <= LONGEST_PATH;
         notes.merge(EMPTY + (named ? input : OTHERS), 1L, Long::sum);
       }
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class PathPattern {
 
   private static final Pattern WILDCARD = Pattern.compile("[*?\\[]");
-  private static final int MOST_ALTERNATIVES = 10_000;
+  private static final int MAX_ALTERNATIVES = 10_000;
 
   private PathPattern() {}
 
@@ -42,9 +42,9 @@ public final class PathPattern {
                 + text.substring(marks.get(i - 1) + 1, marks.get(i))
                 + text.substring(marks.get(marks.size() - 1) + 1));
       }
-      if (done.size() + open.size() > MOST_ALTERNATIVES) {
+      if (done.size() + open.size() > MAX_ALTERNATIVES) {
         throw new InvalidJobException(
-            "a pattern's braces stand for at most %s paths".formatted(MOST_ALTERNATIVES));
+            "a pattern's braces stand for at most %s paths".formatted(MAX_ALTERNATIVES));
       }
     }
     return done;

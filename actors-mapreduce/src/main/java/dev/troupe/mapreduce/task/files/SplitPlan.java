@@ -36,7 +36,7 @@ public final class SplitPlan {
   private static final int FIXED_SLOTS = 16;
 
   /** A task's own cost, in bytes of input. Less is not worth a task just to fill a slot. */
-  private static final long LEAST_SPLIT = 4 << 20;
+  private static final long MIN_SPLIT = 4 << 20;
 
   /** A rest of this share of a split goes with the last one, so it needs no further round. */
   private static final double SMALL_REST = 0.05;
@@ -44,20 +44,20 @@ public final class SplitPlan {
   /** A larger file gains more from a task on a node that holds it. */
   private static final long LARGEST_SHARED_FILE = 16 << 20;
 
-  private static final long MOST_SHARED_BYTES = 256 << 20;
-  private static final int MOST_SHARED_FILES = 4_000;
+  private static final long MAX_SHARED_BYTES = 256 << 20;
+  private static final int MAX_SHARED_FILES = 4_000;
 
   /**
    * A table's upkeep gives a task so many small files whatever their folders, since writers spread
    * one partition over folders with other escapes, or with random names.
    */
-  private static final int LEAST_REWRITTEN = 256;
+  private static final int MIN_REWRITTEN = 256;
 
   /** So few small files get a task each. */
   private static final int FEW = 16;
 
   /** The first bytes of more files would take too long; their tasks see what they are. */
-  private static final int MOST_HEADS = 2_000;
+  private static final int MAX_HEADS = 2_000;
 
   private final JobSpec job;
   private final List<Entry> files;
@@ -80,19 +80,18 @@ public final class SplitPlan {
     splitBytes =
         job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, byFolder ? 1 : slots);
     long small = files.stream().filter(this::isSmall).count();
-    int least =
-        byFolder && job.parameters().containsKey(LoggedInput.ONLY_FILES) ? LEAST_REWRITTEN : 1;
+    int min = byFolder && job.parameters().containsKey(LoggedInput.ONLY_FILES) ? MIN_REWRITTEN : 1;
     // Rounds through the coordinator would take longer than the work on so few bytes.
     boolean isSmallStage =
         (job.input() == InputKind.PAIRS || job.parameters().containsKey(PipelineStage.SMALL_UP_TO))
             && job.parameters().containsKey(PipelineStage.BLOCKS)
-            && files.stream().mapToLong(Entry::length).sum() <= LEAST_SPLIT / 4;
+            && files.stream().mapToLong(Entry::length).sum() <= MIN_SPLIT / 4;
     filesPerTask =
         mayShare && isSmallStage
-            ? MOST_SHARED_FILES
+            ? MAX_SHARED_FILES
             : mayShare && small > FEW
-                ? (int) Math.min(MOST_SHARED_FILES, Math.max(least, (small + slots - 1) / slots))
-                : least;
+                ? (int) Math.min(MAX_SHARED_FILES, Math.max(min, (small + slots - 1) / slots))
+                : min;
   }
 
   /**
@@ -102,7 +101,7 @@ public final class SplitPlan {
   private static long fillingSlots(List<Entry> files, int slots) {
     double perSlot = files.stream().mapToDouble(Entry::length).sum() / slots;
     long best = files.stream().mapToLong(Entry::chunkBytes).max().orElse(1);
-    for (long size = best / 2; slots > 1 && size >= LEAST_SPLIT; size /= 2) {
+    for (long size = best / 2; slots > 1 && size >= MIN_SPLIT; size /= 2) {
       if (busiestSlot(perSlot, size) < busiestSlot(perSlot, best)) {
         best = size;
       }
@@ -111,7 +110,7 @@ public final class SplitPlan {
   }
 
   private static double busiestSlot(double perSlot, long size) {
-    return Math.max(1, Math.ceil(perSlot / size - SMALL_REST)) * (size + LEAST_SPLIT);
+    return Math.max(1, Math.ceil(perSlot / size - SMALL_REST)) * (size + MIN_SPLIT);
   }
 
   private boolean isSmall(Entry file) {
@@ -124,7 +123,7 @@ public final class SplitPlan {
   private boolean isFull(List<Split> task, Entry next) {
     boolean sameFolder =
         byFolder && folder(task.get(task.size() - 1).path()).equals(folder(next.path()));
-    return task.size() >= (sameFolder ? MOST_SHARED_FILES : filesPerTask);
+    return task.size() >= (sameFolder ? MAX_SHARED_FILES : filesPerTask);
   }
 
   private static String folder(String path) {
@@ -153,7 +152,7 @@ public final class SplitPlan {
             .filter(
                 file -> file.length() > 0 && ((filesPerTask == 1 && !byFolder) || !isSmall(file)))
             .sorted(Comparator.comparingLong(Entry::length).reversed())
-            .limit(MOST_HEADS)
+            .limit(MAX_HEADS)
             .map(Entry::path)
             .toList();
     return Batches.flatMap(paths, path -> heads.apply(path).thenApply(head -> ifPacked(path, head)))
@@ -186,15 +185,15 @@ public final class SplitPlan {
     int among = byChunks ? FIXED_SLOTS : slots;
     long size = byChunks ? fillingSlots(files, 1) : splitBytes;
     double perSlot = files.stream().mapToDouble(Entry::length).sum() / among;
-    double least =
+    double min =
         job.splitBytes() > 0
             ? 0
-            : among == 1 || byFolder ? Double.MAX_VALUE : Math.max(2.0 * LEAST_SPLIT, perSlot / 2);
+            : among == 1 || byFolder ? Double.MAX_VALUE : Math.max(2.0 * MIN_SPLIT, perSlot / 2);
     return new CsvDivision(job, size, read)
         .of(
             files.stream()
                 .filter(file -> file.kind() == FileTree.Kind.PLAIN)
-                .filter(file -> file.length() > least && file.length() > size)
+                .filter(file -> file.length() > min && file.length() > size)
                 .filter(file -> whole.contains(file.path()) || InputKinds.of(job) == InputKind.CSV)
                 .map(file -> FileList.whole(file.path(), file.length()).withFileId(file.fileId()))
                 .toList());
@@ -205,9 +204,9 @@ public final class SplitPlan {
    *
    * @param packed paths of files that cannot be split
    * @param cuts of those that can all the same; the job needs their parameters
-   * @param most it stops soon after there are more tasks than this
+   * @param max it stops soon after there are more tasks than this
    */
-  public List<List<Split>> tasks(Set<String> packed, List<CsvCuts> cuts, long most) {
+  public List<List<Split>> tasks(Set<String> packed, List<CsvCuts> cuts, long max) {
     Map<Split, List<Split>> divided = new HashMap<>();
     cuts.forEach(ofFile -> divided.put(ofFile.file(), ofFile.splits()));
     List<List<Split>> tasks = new ArrayList<>();
@@ -223,7 +222,7 @@ public final class SplitPlan {
         sharedBytes += file.length();
         if (shared == null
             || isFull(shared, file)
-            || sharedBytes > Math.min(MOST_SHARED_BYTES, splitBytes)) {
+            || sharedBytes > Math.min(MAX_SHARED_BYTES, splitBytes)) {
           shared = new ArrayList<>();
           sharedBytes = file.length();
           tasks.add(shared);
@@ -233,7 +232,7 @@ public final class SplitPlan {
         List<Split> splits =
             divided.getOrDefault(
                 whole, packed.contains(file.path()) ? List.of(whole) : splits(file));
-        for (int i = 0; i < splits.size() && tasks.size() <= most; i++) {
+        for (int i = 0; i < splits.size() && tasks.size() <= max; i++) {
           tasks.add(List.of(splits.get(i).withFileId(file.fileId())));
           shared = null;
         }

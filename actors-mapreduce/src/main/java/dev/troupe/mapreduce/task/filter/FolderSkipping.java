@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 public final class FolderSkipping {
 
   /** More files would take too long. The tasks of the others still skip Parquet's row groups. */
-  private static final int MOST_FILES = 20_000;
+  private static final int MAX_FILES = 20_000;
 
   /** Reads from a file system. */
   public interface Source {
@@ -45,7 +45,7 @@ public final class FolderSkipping {
             .filter(file -> !input.logged().containsKey(file.path()))
             .filter(file -> filter.excludesFolder(file.path()))
             .sorted(Comparator.comparingLong(FileTree.Entry::length).reversed())
-            .limit(MOST_FILES)
+            .limit(MAX_FILES)
             .toList();
     OutlineReader files = new OutlineReader(job, source::read);
     return Batches.flatMap(

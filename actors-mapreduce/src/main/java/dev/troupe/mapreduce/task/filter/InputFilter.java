@@ -123,8 +123,8 @@ public final class InputFilter {
   }
 
   /** Whether a stored value between these two may match. Null is an open end. */
-  public static boolean mayHold(Term term, Object least, Object greatest) {
-    return term.mayHold(bound(least, term), bound(greatest, term));
+  public static boolean mayHold(Term term, Object min, Object greatest) {
+    return term.mayHold(bound(min, term), bound(greatest, term));
   }
 
   /**

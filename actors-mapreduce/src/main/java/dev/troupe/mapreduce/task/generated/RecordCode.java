@@ -19,7 +19,7 @@ public abstract class RecordCode {
     public static final int GENERAL_USES = 2_000;
 
     /** A method handle has at most 254 slots for arguments, and a long takes two. */
-    private static final int MOST_COMPONENTS = 120;
+    private static final int MAX_COMPONENTS = 120;
 
     private final Class<?> type;
     private final boolean mayGenerate;
@@ -30,7 +30,7 @@ public abstract class RecordCode {
 
     private Lazy(Class<?> type) {
       this.type = type;
-      mayGenerate = type.getRecordComponents().length <= MOST_COMPONENTS;
+      mayGenerate = type.getRecordComponents().length <= MAX_COMPONENTS;
     }
 
     /** Counts so many records. Null for as long as the general path must serve. */

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 /** Takes the row that has begun in {@link CsvLines} apart into its fields, with FastCSV. */
 final class CsvParser {
 
-  private static final int MOST_FIELDS = 100_000;
+  private static final int MAX_FIELDS = 100_000;
 
   private final LineReader reader;
   private final CsvLines lines;
@@ -61,9 +61,9 @@ final class CsvParser {
    */
   Optional<String> parse(OptionalInt width) {
     if (options.quote() == CsvOptions.Quote.NONE) {
-      fields = CsvQuotes.split(lines.text(), separator, MOST_FIELDS);
-      return fields.size() > MOST_FIELDS
-          ? Optional.of("this row has more than " + MOST_FIELDS + " fields")
+      fields = CsvQuotes.split(lines.text(), separator, MAX_FIELDS);
+      return fields.size() > MAX_FIELDS
+          ? Optional.of("this row has more than " + MAX_FIELDS + " fields")
           : malformed();
     } else if (lines.text().isEmpty()) {
       fields = List.of("");
@@ -90,7 +90,7 @@ final class CsvParser {
             || lines.count() > 1
             || row.contains("\"\"")
             || options.backslash()
-            || CsvQuotes.split(row, separator, MOST_FIELDS).size() != fields.size();
+            || CsvQuotes.split(row, separator, MAX_FIELDS).size() != fields.size();
     if (!usesQuoting) {
       throw bad.failure(
           lines.place(),
@@ -142,7 +142,7 @@ final class CsvParser {
         .maxBufferSize(Integer.MAX_VALUE)
         .build(
             StringArrayHandler.builder()
-                .maxFields(MOST_FIELDS)
+                .maxFields(MAX_FIELDS)
                 .maxRecordSize(Integer.MAX_VALUE)
                 .maxFieldSize(Integer.MAX_VALUE)
                 .build(),

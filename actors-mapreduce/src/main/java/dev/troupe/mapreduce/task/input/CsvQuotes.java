@@ -10,12 +10,12 @@ final class CsvQuotes {
 
   private CsvQuotes() {}
 
-  /** The fields of a line; it stops at one more than {@code most}. */
-  static List<String> split(String line, char separator, int most) {
+  /** The fields of a line; it stops at one more than {@code max}. */
+  static List<String> split(String line, char separator, int max) {
     List<String> fields = new ArrayList<>();
     int from = 0;
     for (int to = line.indexOf(separator);
-        to >= 0 && fields.size() < most;
+        to >= 0 && fields.size() < max;
         to = line.indexOf(separator, from)) {
       fields.add(line.substring(from, to));
       from = to + 1;

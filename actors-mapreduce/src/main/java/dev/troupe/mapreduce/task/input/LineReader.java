@@ -225,11 +225,11 @@ final class LineReader implements Lines {
   }
 
   private final class Ahead implements Window {
-    private static final int MOST_BYTES = 64 << 10;
+    private static final int MAX_BYTES = 64 << 10;
 
     @Override
     public int readAhead() {
-      return scanner.readAhead(Math.min(MOST_BYTES, maxRecord));
+      return scanner.readAhead(Math.min(MAX_BYTES, maxRecord));
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 final class LineScanner {
 
-  private static final int LEAST_BUFFER = 1 << 10;
+  private static final int MIN_BUFFER = 1 << 10;
   private static final int USUAL_BUFFER = 256 << 10;
 
   private final InputStream in;
@@ -54,7 +54,7 @@ final class LineScanner {
     knowsNumbers = range.begin() == 0;
     withinLine = range.begin() > 0 && !range.isEmpty();
     // A task may read thousands of small files.
-    buffer = new byte[(int) Math.min(USUAL_BUFFER - LEAST_BUFFER, range.length()) + LEAST_BUFFER];
+    buffer = new byte[(int) Math.min(USUAL_BUFFER - MIN_BUFFER, range.length()) + MIN_BUFFER];
   }
 
   /** Goes to the next line; false after the last one. */
@@ -84,7 +84,7 @@ final class LineScanner {
    * Where in the buffer the line ends, with as much read behind that as tells CR from CRLF. Gives
    * up beyond so many bytes, and returns how far it has come.
    */
-  private int findEnd(int most) {
+  private int findEnd(int max) {
     int at = next;
     while (true) {
       at = unit == 1 ? scanBytes(at) : scanUnits(at);
@@ -95,7 +95,7 @@ final class LineScanner {
         return at + unit <= filled ? at : filled;
       }
       int scanned = at - next;
-      if (scanned > most) {
+      if (scanned > max) {
         return at;
       }
       fill();
@@ -183,8 +183,8 @@ final class LineScanner {
   }
 
   /** Where in the buffer the split's next so many bytes end. The current line is lost. */
-  int readAhead(int most) {
-    long wanted = withinLine ? 0 : Math.max(0, Math.min(most, range.end() - nextOffset));
+  int readAhead(int max) {
+    long wanted = withinLine ? 0 : Math.max(0, Math.min(max, range.end() - nextOffset));
     while (filled - next < wanted && !atEnd) {
       fill();
     }

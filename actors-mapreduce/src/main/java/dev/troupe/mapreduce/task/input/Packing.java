@@ -26,7 +26,7 @@ public final class Packing {
   /** Text rarely shrinks to less than a hundredth, but a short file may. */
   private static final long DEFAULT_GROWTH = 1_000;
 
-  private static final long LEAST_DEFAULT_LIMIT = 256 << 20;
+  private static final long MIN_DEFAULT_LIMIT = 256 << 20;
 
   private Packing() {}
 
@@ -129,7 +129,7 @@ public final class Packing {
   }
 
   private static long limit(JobSpec job, long packedBytes) {
-    long usual = Math.max(LEAST_DEFAULT_LIMIT, DEFAULT_GROWTH * packedBytes);
+    long usual = Math.max(MIN_DEFAULT_LIMIT, DEFAULT_GROWTH * packedBytes);
     long limit = new Parameters(job.parameters()).get(UnpackedFile.MAX_UNPACKED, usual);
     if (limit < 1) {
       throw new IllegalArgumentException(

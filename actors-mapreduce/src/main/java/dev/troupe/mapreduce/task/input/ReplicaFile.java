@@ -56,16 +56,16 @@ final class ReplicaFile implements RandomInput {
   }
 
   /** Reads the first of so many bytes of one chunk, and tells how many those were. */
-  private int readSome(long offset, byte[] into, int at, int most) throws IOException {
+  private int readSome(long offset, byte[] into, int at, int max) throws IOException {
     LocalReplica replica = ranges.replicaAt(offset);
     if (replica == null) {
-      copy.read(offset, into, at, most);
-      return most;
+      copy.read(offset, into, at, max);
+      return max;
     }
     long inReplica = offset % ranges.chunkBytes();
     int inBlock = (int) (inReplica % BLOCK);
-    if (inBlock == 0 && most >= BLOCK) {
-      int whole = most - most % BLOCK;
+    if (inBlock == 0 && max >= BLOCK) {
+      int whole = max - max % BLOCK;
       replica.show(
           inReplica,
           whole,
@@ -75,7 +75,7 @@ final class ReplicaFile implements RandomInput {
           });
       return whole;
     }
-    int count = Math.min(most, BLOCK - inBlock);
+    int count = Math.min(max, BLOCK - inBlock);
     System.arraycopy(block(replica, offset - inBlock), inBlock, into, at, count);
     return count;
   }

@@ -26,9 +26,9 @@ public final class Utf8Check {
       }
       // The second byte rules out overlong forms, surrogates and what lies beyond U+10FFFF.
       int second = bytes[at + 1] & 0xff;
-      int least = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;
-      int most = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
-      if (second < least || second > most) {
+      int min = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;
+      int max = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
+      if (second < min || second > max) {
         return false;
       }
       for (int i = 2; i < size; i++) {

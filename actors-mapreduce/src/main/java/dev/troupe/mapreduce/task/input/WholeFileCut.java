@@ -6,11 +6,11 @@ import dev.troupe.mapreduce.task.SplitCut;
 /** Takes a whole file, or of one that is too long enough to see that. */
 final class WholeFileCut implements SplitCut {
 
-  private final long most;
+  private final long max;
   private long taken;
 
   WholeFileCut(Split split, int maxRecord) {
-    most = Math.min(split.fileLength(), maxRecord + 1L);
+    max = Math.min(split.fileLength(), maxRecord + 1L);
   }
 
   @Override
@@ -20,13 +20,13 @@ final class WholeFileCut implements SplitCut {
 
   @Override
   public int take(byte[] bytes, int offset, int length) {
-    int count = (int) Math.min(length, most - taken);
+    int count = (int) Math.min(length, max - taken);
     taken += count;
     return count;
   }
 
   @Override
   public boolean isComplete() {
-    return taken == most;
+    return taken == max;
   }
 }

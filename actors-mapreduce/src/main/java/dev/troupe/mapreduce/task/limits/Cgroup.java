@@ -98,9 +98,9 @@ record Cgroup(Version version, Path memory, Path pids, Path cpu) {
   }
 
   /** With swap, a task would not meet its limit, but keep the node's disks busy. */
-  void limit(Amounts most) throws IOException {
-    write(memory.resolve(version.memoryLimit), most.memory());
-    write(pids.resolve("pids.max"), most.processes());
+  void limit(Amounts max) throws IOException {
+    write(memory.resolve(version.memoryLimit), max.memory());
+    write(pids.resolve("pids.max"), max.processes());
     if (Files.exists(memory.resolve(version.swap))) {
       write(memory.resolve(version.swap), 0);
     }
@@ -155,7 +155,7 @@ record Cgroup(Version version, Path memory, Path pids, Path cpu) {
   /** Version 1 writes a huge number for no limit. */
   OptionalLong memoryLimit() {
     OptionalLong limit = KernelFiles.number(memory.resolve(version.memoryLimit));
-    return limit.orElse(0) > Resource.MEMORY.most ? OptionalLong.empty() : limit;
+    return limit.orElse(0) > Resource.MEMORY.max ? OptionalLong.empty() : limit;
   }
 
   OptionalLong processLimit() {

@@ -59,11 +59,11 @@ public record LimitSettings(
       return AUTO;
     }
     long value = read.applyAsLong(key);
-    if (value < resource.least || value > resource.most) {
+    if (value < resource.min || value > resource.max) {
       throw new ConfigException.BadValue(
           key,
           "must be auto, or from %s to %s"
-              .formatted(resource.text(resource.least), resource.text(resource.most)));
+              .formatted(resource.text(resource.min), resource.text(resource.max)));
     }
     return OptionalLong.of(value);
   }

@@ -29,12 +29,12 @@ record Limits(Amounts ofOne, Amounts ofAll, long keptFree, boolean strict) {
     long spareMemory = Math.max(machine.memory() - reserved, settings.memory().orElse(0));
     long spareProcesses =
         Math.max(
-            Math.min(machine.processes() / 4 * 3, Resource.PROCESSES.most),
-            settings.processes().orElse(2 * Resource.PROCESSES.least));
+            Math.min(machine.processes() / 4 * 3, Resource.PROCESSES.max),
+            settings.processes().orElse(2 * Resource.PROCESSES.min));
     long memory = settings.memoryOfAll().orElse(spareMemory);
     long processes = settings.processesOfAll().orElse(spareProcesses);
     // A refused fork fails whoever asks next, so one attempt must not be able to take them all.
-    long half = Math.max(Resource.PROCESSES.least, processes / 2);
+    long half = Math.max(Resource.PROCESSES.min, processes / 2);
     return new Limits(
         new Amounts(settings.memory().orElse(memory), settings.processes().orElse(half)),
         new Amounts(memory, processes),

@@ -60,8 +60,8 @@ final class Machine {
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
     long processes = Long.MAX_VALUE;
     for (String name : List.of("sys/kernel/pid_max", "sys/kernel/threads-max")) {
-      long most = KernelFiles.number(PROC.resolve(name)).orElse(Long.MAX_VALUE);
-      processes = Math.min(processes, most - threads());
+      long max = KernelFiles.number(PROC.resolve(name)).orElse(Long.MAX_VALUE);
+      processes = Math.min(processes, max - threads());
     }
     for (Cgroup group : above) {
       memory = Math.min(memory, group.memoryLimit().orElse(memory));

@@ -11,14 +11,14 @@ enum Resource {
   PROCESSES(64, 3_000_000);
 
   /** A JVM needs so much. */
-  final long least;
+  final long min;
 
   /** With some slack above it, the kernel still takes this as a limit. */
-  final long most;
+  final long max;
 
-  Resource(long least, long most) {
-    this.least = least;
-    this.most = most;
+  Resource(long min, long max) {
+    this.min = min;
+    this.max = max;
   }
 
   String setting() {

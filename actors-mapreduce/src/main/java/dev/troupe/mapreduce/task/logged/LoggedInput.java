@@ -39,7 +39,7 @@ public record LoggedInput(
   public static final String ONLY_FILES = "job.input.only-files";
 
   /** The planner holds the bitmaps of a job in its heap. */
-  public static final long MOST_BITMAP_BYTES = 64 << 20;
+  public static final long MAX_BITMAP_BYTES = 64 << 20;
 
   /** Fails with an {@link InvalidJobException} for a table that cannot be read. */
   public static CompletionStage<LoggedInput> of(
@@ -139,10 +139,10 @@ public record LoggedInput(
     }
     List<DeletionVector> vectors =
         paths.stream().map(path -> logged.get(path).deleted().orElseThrow()).toList();
-    if (vectors.stream().mapToLong(DeletionVector::bytes).sum() > MOST_BITMAP_BYTES) {
+    if (vectors.stream().mapToLong(DeletionVector::bytes).sum() > MAX_BITMAP_BYTES) {
       String table = logged.get(paths.get(0)).table();
       throw new InvalidJobException(
-          vectors.stream().anyMatch(vector -> vector.bytes() > MOST_BITMAP_BYTES)
+          vectors.stream().anyMatch(vector -> vector.bytes() > MAX_BITMAP_BYTES)
               ? "a deletion vector of %s is over 64 MiB; apply it with REORG TABLE in Spark"
                   .formatted(table)
               : "the deletion vectors of %s are over 64 MiB; read fewer partitions, or apply them with `troupe table compact`"

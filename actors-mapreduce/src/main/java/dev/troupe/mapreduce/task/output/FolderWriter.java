@@ -46,7 +46,7 @@ public final class FolderWriter implements RowWriter {
    */
   private static final String INDEX = "folders";
 
-  private static final int MOST_FOLDERS = 10_000;
+  private static final int MAX_FOLDERS = 10_000;
 
   /** Begins a file. */
   interface Opener {
@@ -122,11 +122,11 @@ public final class FolderWriter implements RowWriter {
   }
 
   private byte[] folderOf(Object[] row) {
-    if (folders.size() == MOST_FOLDERS) {
+    if (folders.size() == MAX_FOLDERS) {
       folders.clear();
       throw new BadValue(
           "a task has more than %s folders; give %s columns with fewer values"
-              .formatted(MOST_FOLDERS, TableParameters.FOLDERS));
+              .formatted(MAX_FOLDERS, TableParameters.FOLDERS));
     }
     return IntStream.of(inFolders)
         .mapToObj(

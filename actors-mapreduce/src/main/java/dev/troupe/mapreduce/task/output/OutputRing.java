@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
 /**
  * A ring buffer in a file, through which a reduce task hands its output to its worker piece by
  * piece. Writing over cached pages costs a fraction of filling new ones, and the output needs no
- * room on the local disk. The worker gives up by deleting the file.
+ * space on the local disk. The worker gives up by deleting the file.
  *
  * <pre>
  * file:  a head for each slot | nothing, up to SLOTS_BEGIN | the slots, of one piece each

@@ -13,12 +13,12 @@ final class HadoopBlocks {
   /** Hadoop's pieces have 256 KiB unless it is told otherwise. */
   static final int LARGEST_PIECE = 32 << 20;
 
-  /** Hadoop's buffer of 256 KiB, less the room that it leaves for Snappy's growth. */
+  /** Hadoop's buffer of 256 KiB, less the space that it leaves for Snappy's growth. */
   private static final int FULL_SNAPPY_PIECE = 218_422;
 
   private static final int PIECE_AT = 2 * Integer.BYTES;
   private static final int LONG_LENGTH = 15;
-  private static final int LEAST_MATCH = 4;
+  private static final int MIN_MATCH = 4;
 
   private final ByteBuffer piece;
 
@@ -87,7 +87,7 @@ final class HadoopBlocks {
       if (distance == 0 || distance > unpacked) {
         return false;
       }
-      unpacked += length(token & LONG_LENGTH) + LEAST_MATCH;
+      unpacked += length(token & LONG_LENGTH) + MIN_MATCH;
     }
     return unpacked <= block && piece.limit() < PIECE_AT + packed;
   }

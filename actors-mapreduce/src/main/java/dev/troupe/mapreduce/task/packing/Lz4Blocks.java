@@ -18,7 +18,7 @@ final class Lz4Blocks extends ArrayInput {
   private static final int LEGACY_PACKED = LEGACY_BLOCK + LEGACY_BLOCK / 255 + 16;
 
   /** One packed byte stands for at most so many. */
-  private static final int MOST_GROWTH = 255;
+  private static final int MAX_GROWTH = 255;
 
   private final DataInputStream in;
   private final boolean legacy;
@@ -95,18 +95,18 @@ final class Lz4Blocks extends ArrayInput {
     return atEnd;
   }
 
-  private void unpack(int length, int most) throws IOException {
+  private void unpack(int length, int max) throws IOException {
     byte[] packed = new byte[length];
     in.readFully(packed);
-    int room = (int) Math.min(most, (long) length * MOST_GROWTH);
-    if (block.length < room) {
-      block = new byte[room];
+    int space = (int) Math.min(max, (long) length * MAX_GROWTH);
+    if (block.length < space) {
+      block = new byte[space];
     }
     try {
       end =
           LZ4Factory.safeInstance()
               .safeDecompressor()
-              .decompress(packed, 0, length, block, 0, room);
+              .decompress(packed, 0, length, block, 0, space);
     } catch (LZ4Exception e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -117,7 +117,7 @@ final class Unpacker extends ArrayInput {
 
   /**
    * zstd-jni takes a file for whole if any frame has ended within its last read, even if the next
-   * one is cut off. A last read of one byte leaves no room for that.
+   * one is cut off. A last read of one byte leaves no space for that.
    */
   private static final class LastByteAlone extends ArrayInput {
     private final PushbackInputStream in;

@@ -25,10 +25,10 @@ import java.util.TreeSet;
 public final class JvmState {
 
   /** Troupe's classes and their compiled code take about 60 MiB, and its buffers 10. */
-  private static final long MOST_OUTSIDE_HEAP = 256L << 20;
+  private static final long MAX_OUTSIDE_HEAP = 256L << 20;
 
   /** Troupe's own objects take about 10 MiB, beside the caches that give way to a task. */
-  private static final long LEAST_HEAP_ALLOWED = 24L << 20;
+  private static final long MIN_HEAP_ALLOWED = 24L << 20;
 
   private final WatchedProperties properties = WatchedProperties.install();
   private final String zone = System.getProperty("user.timezone");
@@ -131,10 +131,10 @@ public final class JvmState {
                 .filter(pool -> pool.getName().equals("direct"))
                 .mapToLong(BufferPoolMXBean::getMemoryUsed)
                 .sum();
-    if (heap > Math.max(LEAST_HEAP_ALLOWED, Runtime.getRuntime().maxMemory() / 8)) {
+    if (heap > Math.max(MIN_HEAP_ALLOWED, Runtime.getRuntime().maxMemory() / 8)) {
       return Optional.of((heap >> 20) + " MiB in the heap");
     }
     return Optional.of((outside >> 20) + " MiB outside the heap")
-        .filter(any -> outside > MOST_OUTSIDE_HEAP);
+        .filter(any -> outside > MAX_OUTSIDE_HEAP);
   }
 }

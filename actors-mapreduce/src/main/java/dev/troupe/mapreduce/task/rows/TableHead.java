@@ -42,9 +42,9 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
    * Throws a {@code FaultException} if the file is no table, and an {@code InvalidJobException} for
    * a wrong parameter.
    */
-  public static TableHead of(
-      String path, RandomInput file, Map<String, String> parameters, int most) throws IOException {
-    return of(path, file, Optional.empty(), parameters, most);
+  public static TableHead of(String path, RandomInput file, Map<String, String> parameters, int max)
+      throws IOException {
+    return of(path, file, Optional.empty(), parameters, max);
   }
 
   /** Likewise, for a file of which its table's log may know more. */
@@ -53,7 +53,7 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
       RandomInput file,
       Optional<LoggedFile> logged,
       Map<String, String> parameters,
-      int most)
+      int max)
       throws IOException {
     JobSpec job =
         JobBuilder.describe(new Convert.Copy(), List.of(path), "", parameters, Optional.empty());
@@ -68,7 +68,7 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
     List<Map<String, Object>> rows = new ArrayList<>();
     try (RowReader reader =
         RowReader.of(AnyRow.class, source, path, logged, new Parameters(job.parameters()), bad)) {
-      while (rows.size() < most && reader.next()) {
+      while (rows.size() < max && reader.next()) {
         AnyRow row = (AnyRow) reader.value();
         type = TypeInference.merge(type, row.type());
         rows.add(row.toMap());

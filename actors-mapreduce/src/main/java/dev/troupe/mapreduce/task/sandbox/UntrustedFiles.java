@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class UntrustedFiles {
 
   /** The index of an output's folders, which the node reads whole. */
-  private static final long MOST_INDEX_BYTES = 8 << 20;
+  private static final long MAX_INDEX_BYTES = 8 << 20;
 
   private UntrustedFiles() {}
 
@@ -39,9 +39,9 @@ public final class UntrustedFiles {
       String name = file.getFileName().toString();
       if (name.matches("\\d{1,9}")) {
         Files.move(plain, to.resolve(name), ATOMIC_MOVE);
-      } else if (name.matches("[a-z]{1,20}") && Files.size(plain) <= MOST_INDEX_BYTES) {
+      } else if (name.matches("[a-z]{1,20}") && Files.size(plain) <= MAX_INDEX_BYTES) {
         try (InputStream index = Files.newInputStream(plain)) {
-          Files.write(to.resolve(name), index.readNBytes((int) MOST_INDEX_BYTES));
+          Files.write(to.resolve(name), index.readNBytes((int) MAX_INDEX_BYTES));
         }
       }
     }

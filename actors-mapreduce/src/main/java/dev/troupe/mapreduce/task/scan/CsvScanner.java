@@ -83,7 +83,7 @@ public final class CsvScanner extends RowScanner {
     missing = dialect.missing().stream().map(text -> text.getBytes(UTF_8)).toArray(byte[][]::new);
     slotOf = new int[dialect.width()];
     Arrays.setAll(slotOf, column -> column);
-    makeRoom(slotOf.length, 1);
+    makeSpace(slotOf.length, 1);
   }
 
   /** Reads the next row if it is plain. Not for a scanner that serves a {@link TextBatch}. */

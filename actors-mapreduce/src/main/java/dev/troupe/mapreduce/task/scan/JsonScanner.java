@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
  */
 public final class JsonScanner extends RowScanner {
 
-  private static final int MOST_NAMES = 2_000;
+  private static final int MAX_NAMES = 2_000;
 
   // These lie well within Jackson's limits.
-  private static final int MOST_DEPTH = 32;
+  private static final int MAX_DEPTH = 32;
   private static final int LONGEST_NAME = 200;
   private static final int LONGEST_NUMBER = 100;
 
@@ -66,7 +66,7 @@ public final class JsonScanner extends RowScanner {
   /** A component gets one name. A row with another name that is like it is not plain. */
   @Override
   void learn(List<String> columns, int[] sources, List<String> components, int[] chosen) {
-    for (int column = 0; column < columns.size() && names.size() < MOST_NAMES; column++) {
+    for (int column = 0; column < columns.size() && names.size() < MAX_NAMES; column++) {
       String name = columns.get(column);
       byte[] quoted = ('"' + name + '"').getBytes(UTF_8);
       if (names.containsKey(ByteBuffer.wrap(quoted)) || !name.matches("[^\"\\\\\\p{C}]*")) {
@@ -165,7 +165,7 @@ public final class JsonScanner extends RowScanner {
           case 'n' -> behindWord(at, "null");
           case 't' -> behindWord(at, "true");
           case 'f' -> behindWord(at, "false");
-          case '{', '[' -> depth < MOST_DEPTH ? behindNested(at, depth, openNames) : UNUSUAL;
+          case '{', '[' -> depth < MAX_DEPTH ? behindNested(at, depth, openNames) : UNUSUAL;
           default -> UNUSUAL;
         };
     form = first == 'n' ? MISSING : OTHER;
@@ -217,12 +217,12 @@ public final class JsonScanner extends RowScanner {
     return at;
   }
 
-  private int behindDigits(int from, int most) {
+  private int behindDigits(int from, int max) {
     int at = from;
     while (isDigit(peek(at))) {
       at++;
     }
-    return at == from || at - from > most ? UNUSUAL : at;
+    return at == from || at - from > max ? UNUSUAL : at;
   }
 
   private static boolean isDigit(byte character) {

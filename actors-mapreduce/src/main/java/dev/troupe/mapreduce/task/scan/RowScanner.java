@@ -55,7 +55,7 @@ public abstract class RowScanner {
     this.window = window;
   }
 
-  final void makeRoom(int slotCount, int rows) {
+  final void makeSpace(int slotCount, int rows) {
     slots = slotCount;
     starts = new int[rows + 1];
     linesBefore = new int[rows + 1];
@@ -76,7 +76,7 @@ public abstract class RowScanner {
     for (int i = 0; i < chosen.length; i++) {
       chosen[i] = hasSlot(sources[i], ofFolders[i]) ? i : -1;
     }
-    makeRoom(chosen.length, RowBatch.MOST_ROWS);
+    makeSpace(chosen.length, RowBatch.MAX_ROWS);
     return chosen;
   }
 
@@ -107,7 +107,7 @@ public abstract class RowScanner {
   abstract boolean isCsv();
 
   /** Scans at most so many rows, and returns their number. The reader stays where it is. */
-  final int scan(int most) {
+  final int scan(int max) {
     current = -1;
     if (!isReady()) {
       return 0;
@@ -124,7 +124,7 @@ public abstract class RowScanner {
     firstNumber = window.nextNumber();
     lines = 0;
     int size = 0;
-    while (size < most) {
+    while (size < max) {
       words = 0;
       int end = scanRow(starts[size], size * slots);
       if (end == UNUSUAL

@@ -20,7 +20,7 @@ public final class TextBatch implements RowBatch {
   /** Null for a component that has one value in all plain rows. */
   private final TextColumn[] columns;
 
-  private int most = MOST_ROWS;
+  private int max = MAX_ROWS;
   private int size;
   private int index;
 
@@ -47,13 +47,13 @@ public final class TextBatch implements RowBatch {
 
   /** Reads the next batch; false if the next row is for the general reader. */
   public boolean next() {
-    int scanned = scanner.scan(most);
+    int scanned = scanner.scan(max);
     size = scanned;
     for (TextColumn column : columns) {
       size = column == null ? size : column.decode(size);
     }
     // Where many rows do not fit, few are scanned in vain.
-    most = Math.min(MOST_ROWS, size < scanned ? 2 * size + 1 : 2 * most);
+    max = Math.min(MAX_ROWS, size < scanned ? 2 * size + 1 : 2 * max);
     if (size > 0) {
       scanner.take(size);
     }

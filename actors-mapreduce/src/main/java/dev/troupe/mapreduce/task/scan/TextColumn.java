@@ -25,7 +25,7 @@ final class TextColumn {
 
   private final boolean emptyIsMissing;
   private final ColumnVector vector;
-  private final int[] codes = new int[RowBatch.MOST_ROWS];
+  private final int[] codes = new int[RowBatch.MAX_ROWS];
 
   // One of the two is null.
   private final long[] numbers;
@@ -42,8 +42,8 @@ final class TextColumn {
     kind = isScalar ? field.kind() : Kind.UNKNOWN;
     emptyIsMissing = scanner.isCsv() && field.optional();
     boolean isBare = kind == Kind.INT || kind == Kind.LONG || kind == Kind.DOUBLE;
-    numbers = isBare ? new long[RowBatch.MOST_ROWS] : null;
-    objects = isBare ? null : new Object[RowBatch.MOST_ROWS];
+    numbers = isBare ? new long[RowBatch.MAX_ROWS] : null;
+    objects = isBare ? null : new Object[RowBatch.MAX_ROWS];
     vector = new ColumnVector(isBare ? kind : null, number -> PlainForms.boxed(kind, number));
     vector.setCodes(codes);
     vector.setEntries(numbers, objects);

@@ -13,7 +13,7 @@ import java.util.Objects;
 final class Arena {
 
   private static final int OFFSET_BITS = 18;
-  private static final int LEAST_PAGES = 16;
+  private static final int MIN_PAGES = 16;
 
   /** A whole {@code long} can be read at every byte of a piece. */
   private static final int PADDING = Long.BYTES;
@@ -26,7 +26,7 @@ final class Arena {
       ThreadLocal.withInitial(() -> new SoftReference<>(null));
 
   private final int pageBytes;
-  private byte[][] pages = new byte[LEAST_PAGES][];
+  private byte[][] pages = new byte[MIN_PAGES][];
   private int count;
   private long bytes;
 
@@ -40,7 +40,7 @@ final class Arena {
 
   /** The limit is the caller's to keep; here it decides the size of a page. */
   Arena(int limit) {
-    pageBytes = Math.min(1 << OFFSET_BITS, limit / LEAST_PAGES);
+    pageBytes = Math.min(1 << OFFSET_BITS, limit / MIN_PAGES);
   }
 
   /** How much memory it takes once it also has a piece of this size. */

@@ -7,12 +7,12 @@ import java.nio.ByteOrder;
 import java.util.function.IntSupplier;
 
 /**
- * The buffer of a job with a combiner (§4.3): a hash table that has each key once, with room for
- * values right behind it. When that room is full the values are combined in place, while they are
+ * The buffer of a job with a combiner (§4.3): a hash table that has each key once, with space for
+ * values right behind it. When that space is full the values are combined in place, while they are
  * in the processor's cache. Only the distinct keys are ever sorted.
  *
  * <pre>
- * group:  partition 4 | end of the values 4 | end of the room 4 | key | values | room
+ * group:  partition 4 | end of the values 4 | end of the space 4 | key | values | space
  * </pre>
  *
  * <p>A group's place is that of its key. One that {@link #addLast} begins is not in the table.
@@ -27,15 +27,15 @@ final class CombiningBuffer implements PairBuffer {
   private static final int HEADER = 12;
   private static final int PARTITION = -12;
   private static final int END = -8;
-  private static final int ROOM_END = -4;
+  private static final int SPACE_END = -4;
 
-  /** Most keys of a text are rare, so the first room has only a few small values. */
-  private static final int FIRST_ROOM = 9;
+  /** Most keys of a text are rare, so the first space has only a few small values. */
+  private static final int FIRST_SPACE = 9;
 
   /** Fewer bytes of values are not worth a call of the combiner. */
   private static final int WORTH_COMBINING = 128;
 
-  /** Of a group with a short key and its first room. */
+  /** Of a group with a short key and its first space. */
   private static final int USUAL_BYTES = 32;
 
   private static final int FIRST_SLOTS = 8;
@@ -105,7 +105,7 @@ final class CombiningBuffer implements PairBuffer {
       long entry = slots[slot];
       if ((int) (entry >>> 32) == hash && hasKey((int) entry, key)) {
         return append((int) entry, value)
-            || (makeRoom(slot, Items.size(value.length())) && append((int) slots[slot], value));
+            || (makeSpace(slot, Items.size(value.length())) && append((int) slots[slot], value));
       }
     }
     return addGroup(key, value, hash, partition);
@@ -116,18 +116,18 @@ final class CombiningBuffer implements PairBuffer {
     if (firstWith(hash) != 0) {
       return add(key, value, hash, partition);
     }
-    int room = Items.size(value.length());
-    if (!takesGroup(key, room)) {
+    int space = Items.size(value.length());
+    if (!takesGroup(key, space)) {
       return false;
     }
-    int place = newGroup(partition, key.array(), 0, key.length(), room);
+    int place = newGroup(partition, key.array(), 0, key.length(), space);
     index.add(partition, place);
     return append(place, value);
   }
 
-  private boolean takesGroup(ByteSink key, int room) {
+  private boolean takesGroup(ByteSink key, int space) {
     return groups + index.size() == 0
-        || fits(Math.addExact(HEADER + Items.size(key.length()), room));
+        || fits(Math.addExact(HEADER + Items.size(key.length()), space));
   }
 
   /** By the upper bits, so that a table that grows is written from its beginning to its end. */
@@ -151,12 +151,12 @@ final class CombiningBuffer implements PairBuffer {
     return KeyHash.rest(page, from + at, length - at) == KeyHash.rest(key.array(), at, length - at);
   }
 
-  /** False if the group has no room. */
+  /** False if the group has no space. */
   private boolean append(int place, ByteSink value) {
     byte[] page = arena.page(place);
     int at = Arena.offset(place);
     int end = get(page, at + END);
-    if (Items.size(value.length()) > get(page, at + ROOM_END) - end) {
+    if (Items.size(value.length()) > get(page, at + SPACE_END) - end) {
       return false;
     }
     set(page, at + END, Items.put(page, end, Items.VALUE, value.array(), 0, value.length()));
@@ -164,11 +164,11 @@ final class CombiningBuffer implements PairBuffer {
   }
 
   private boolean addGroup(ByteSink key, ByteSink value, int hash, int partition) {
-    int room = Math.max(FIRST_ROOM, Items.size(value.length()));
-    if (!takesGroup(key, room)) {
+    int space = Math.max(FIRST_SPACE, Items.size(value.length()));
+    if (!takesGroup(key, space)) {
       return false;
     }
-    int place = newGroup(partition, key.array(), 0, key.length(), room);
+    int place = newGroup(partition, key.array(), 0, key.length(), space);
     if (isCrowded()) {
       long[] before = slots;
       slots = new long[2 * before.length];
@@ -209,24 +209,24 @@ final class CombiningBuffer implements PairBuffer {
     slots[slot] = entry;
   }
 
-  private int newGroup(int partition, byte[] key, int offset, int length, int room) {
-    int place = arena.allocate(HEADER + Items.size(length) + room) + HEADER;
+  private int newGroup(int partition, byte[] key, int offset, int length, int space) {
+    int place = arena.allocate(HEADER + Items.size(length) + space) + HEADER;
     byte[] page = arena.page(place);
     int at = Arena.offset(place);
     int values = Items.put(page, at, Items.KEY, key, offset, length);
     set(page, at + PARTITION, partition);
     set(page, at + END, values);
-    set(page, at + ROOM_END, values + room);
+    set(page, at + SPACE_END, values + space);
     return place;
   }
 
   /**
-   * Combines a group's values, and moves the group to a larger room unless half of its own is free
+   * Combines a group's values, and moves the group to a larger space unless half of its own is free
    * then. So a combiner that saves nothing still sees each value only a few times.
    *
    * @return false if the buffer is full; the group is as it was then
    */
-  private boolean makeRoom(int slot, int needed) {
+  private boolean makeSpace(int slot, int needed) {
     int place = (int) slots[slot];
     byte[] page = arena.page(place);
     int at = Arena.offset(place);
@@ -241,13 +241,13 @@ final class CombiningBuffer implements PairBuffer {
       combined.put(page, values, length);
     }
     long wanted = (long) combined.length() + needed;
-    if (2 * wanted > get(page, at + ROOM_END) - values) {
-      long room = wanted < WORTH_COMBINING ? 4 * wanted : 2 * wanted;
-      long size = HEADER + values - at + room;
+    if (2 * wanted > get(page, at + SPACE_END) - values) {
+      long space = wanted < WORTH_COMBINING ? 4 * wanted : 2 * wanted;
+      long size = HEADER + values - at + space;
       if (size > largestGroup || !fits((int) size)) {
         return false;
       }
-      place = newGroup(get(page, at + PARTITION), page, key, keyLength, (int) room);
+      place = newGroup(get(page, at + PARTITION), page, key, keyLength, (int) space);
       slots[slot] = entry((int) (slots[slot] >>> 32), place);
     }
     setValues(place, keyLength);

@@ -35,7 +35,7 @@ final class KeyIndex {
 
   private final Arena arena;
 
-  /** How many bytes of the key there is room for beside the partition. */
+  /** How many bytes of the key there is space for beside the partition. */
   private final int firstWidth;
 
   private long[] prefixes = {};
@@ -61,7 +61,7 @@ final class KeyIndex {
     return size + size / 2 + 1;
   }
 
-  /** Makes room for just so many more keys. */
+  /** Makes space for just so many more keys. */
   void reserve(int more) {
     prefixes = Arrays.copyOf(prefixes, size + more);
     places = Arrays.copyOf(places, size + more);

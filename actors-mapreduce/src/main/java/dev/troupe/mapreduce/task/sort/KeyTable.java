@@ -20,7 +20,7 @@ public final class KeyTable {
 
   private static final int WIDTH = 7;
   private static final int MORE = 8;
-  private static final int LEAST = 64;
+  private static final int MIN = 64;
 
   /** For a key its tag and its end, and for one that is looked for, two to four slots. */
   private static final int KEY_BYTES = Long.BYTES + Integer.BYTES;
@@ -33,14 +33,14 @@ public final class KeyTable {
   private static final long SPREAD = 0xd6e8feb86659fd93L;
 
   /** The number of a key and one; 0 in a free slot. */
-  private int[] slots = new int[LEAST];
+  private int[] slots = new int[MIN];
 
-  private long[] tags = new long[LEAST];
+  private long[] tags = new long[MIN];
 
   /** The long keys, each of which begins where the key before it ends. */
-  private byte[] bytes = new byte[LEAST];
+  private byte[] bytes = new byte[MIN];
 
-  private int[] starts = new int[LEAST + 1];
+  private int[] starts = new int[MIN + 1];
   private int size;
 
   /** The first key that is in the slots. */
@@ -58,10 +58,10 @@ public final class KeyTable {
     private int size;
 
     /** For at most so many keys. */
-    public Batch(int most) {
-      starts = new int[most + 1];
-      tags = new long[most];
-      candidates = new int[most];
+    public Batch(int max) {
+      starts = new int[max + 1];
+      tags = new long[max];
+      candidates = new int[max];
     }
 
     public void clear() {
@@ -237,7 +237,7 @@ public final class KeyTable {
 
   /** Says that none of the keys so far comes again, so that the slots stay few. */
   public void seal() {
-    int enough = Math.max(LEAST, 8 * Integer.highestOneBit(size - first));
+    int enough = Math.max(MIN, 8 * Integer.highestOneBit(size - first));
     if (slots.length > enough) {
       slots = new int[enough];
     } else {

@@ -119,10 +119,10 @@ public final class PairSorter {
   private PairBuffer newBuffer() {
     return combiner == null
         ? new PlainBuffer(settings)
-        : new CombiningBuffer(settings, combiner, this::room);
+        : new CombiningBuffer(settings, combiner, this::space);
   }
 
-  private int room() {
+  private int space() {
     int all = settings.bufferBytes();
     return counts.isCounting() ? all - all / COUNTS_SHARE : all;
   }

@@ -12,7 +12,7 @@ final class RadixSort {
   private static final int FEW = 32;
 
   /** The counts of a digit's values fit into the processor's first cache. */
-  private static final int MOST_BITS = 11;
+  private static final int MAX_BITS = 11;
 
   private final long[] numbers;
   private final int[] values;
@@ -43,10 +43,10 @@ final class RadixSort {
     if (unsettled == 0) {
       return;
     }
-    int bits = Math.min(MOST_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(to - from));
+    int bits = Math.min(MAX_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(to - from));
     int shift = Math.max(0, unsettled - bits);
     if (counts[depth] == null) {
-      counts[depth] = new int[1 << MOST_BITS];
+      counts[depth] = new int[1 << MAX_BITS];
     }
     int[] ends = counts[depth];
     int mask = (1 << bits) - 1;

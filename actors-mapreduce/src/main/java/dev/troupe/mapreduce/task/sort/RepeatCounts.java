@@ -27,7 +27,7 @@ final class RepeatCounts {
   }
 
   static final int KEY_BYTES = 14;
-  static final int MOST_TIMES = (1 << 12) - 1;
+  static final int MAX_TIMES = (1 << 12) - 1;
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -41,7 +41,7 @@ final class RepeatCounts {
   private static final int BATCH = 1024;
 
   /** So many take 128 KiB. */
-  private static final int MOST_FREQUENT = 1 << 13;
+  private static final int MAX_FREQUENT = 1 << 13;
 
   /** When the large table has counted a key so often, the count moves to the small one. */
   private static final int FREQUENT_AFTER = 128;
@@ -54,7 +54,7 @@ final class RepeatCounts {
   }
 
   private final Repeats repeats;
-  private final int mostEntries;
+  private final int maxEntries;
   private final long[] waiting;
 
   private final ByteSink key = new ByteSink(ENTRY_BYTES);
@@ -77,8 +77,8 @@ final class RepeatCounts {
   /** The limit in bytes is for the large table, with the copy that is made while it grows. */
   RepeatCounts(int limit, Repeats repeats) {
     this.repeats = repeats;
-    mostEntries = Integer.highestOneBit(limit / 3 * 2 / ENTRY_BYTES);
-    waiting = new long[2 * Math.max(1, Math.min(BATCH, mostEntries / 4))];
+    maxEntries = Integer.highestOneBit(limit / 3 * 2 / ENTRY_BYTES);
+    waiting = new long[2 * Math.max(1, Math.min(BATCH, maxEntries / 4))];
   }
 
   /** Whether it may need its memory. */
@@ -158,7 +158,7 @@ final class RepeatCounts {
     }
     value.put(first.array(), 0, first.length());
     valueBits = KeyHash.rest(first.array(), 0, first.length());
-    frequent = new long[2 * Math.max(2, Math.min(MOST_FREQUENT, mostEntries / 8))];
+    frequent = new long[2 * Math.max(2, Math.min(MAX_FREQUENT, maxEntries / 8))];
     return true;
   }
 
@@ -187,7 +187,7 @@ final class RepeatCounts {
   /** A key has only this one, and takes it from the key that was there. */
   private int frequentPlace(long first, long second) {
     long hash = (first + second) * 0x9e3779b97f4a7c15L;
-    return (int) (hash >>> Long.numberOfLeadingZeros(2L * MOST_FREQUENT - 1))
+    return (int) (hash >>> Long.numberOfLeadingZeros(2L * MAX_FREQUENT - 1))
         & (frequent.length - 2);
   }
 
@@ -222,7 +222,7 @@ final class RepeatCounts {
     int at = frequentPlace(first, second);
     // It may have become one earlier in this batch.
     long times = frequent[at + 1] ^ second;
-    if (frequent[at] != first || times < 0 || times > MOST_TIMES - FREQUENT_AFTER) {
+    if (frequent[at] != first || times < 0 || times > MAX_TIMES - FREQUENT_AFTER) {
       handOver(frequent, at, repeats);
       frequent[at] = first;
       frequent[at + 1] = second;
@@ -236,7 +236,7 @@ final class RepeatCounts {
     table[at + 1] = second + 1;
     int entries = table.length / 2;
     if (keys >= entries / 2) {
-      if (entries < mostEntries) {
+      if (entries < maxEntries) {
         grow();
       } else {
         handOverAll(table, repeats);
@@ -266,7 +266,7 @@ final class RepeatCounts {
 
   private void handOver(long[] entries, int at, Repeats to) {
     long entry = entries[at + 1];
-    int times = (int) (entry & MOST_TIMES);
+    int times = (int) (entry & MAX_TIMES);
     if (times == 0) {
       return;
     }

@@ -60,15 +60,15 @@ final class RunMerger {
   /** Where so many neighbours begin that have the fewest bytes together. */
   private static int shortest(List<Run> runs, int count) {
     long bytes = 0;
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     int first = 0;
     for (int i = 0; i < runs.size(); i++) {
       bytes += runs.get(i).length();
       if (i >= count) {
         bytes -= runs.get(i - count).length();
       }
-      if (i >= count - 1 && bytes < least) {
-        least = bytes;
+      if (i >= count - 1 && bytes < min) {
+        min = bytes;
         first = i - count + 1;
       }
     }

@@ -115,9 +115,9 @@ final class SegmentReader implements Values {
     }
     boolean deflated = bytes < items;
     if (deflated) {
-      stored = room(stored, bytes);
+      stored = space(stored, bytes);
     } else {
-      block = room(block, bytes);
+      block = space(block, bytes);
     }
     byte[] into = deflated ? stored : block;
     read(ByteBuffer.wrap(into, 0, bytes));
@@ -127,7 +127,7 @@ final class SegmentReader implements Values {
       throw damaged("a wrong checksum", null);
     }
     if (deflated) {
-      block = room(block, items);
+      block = space(block, items);
       inflate(bytes, items);
     }
     onRead.accept(SegmentWriter.HEADER + bytes);
@@ -137,7 +137,7 @@ final class SegmentReader implements Values {
   }
 
   /** With eight bytes to spare, which {@link #prefix} may read. */
-  private byte[] room(byte[] array, int bytes) {
+  private byte[] space(byte[] array, int bytes) {
     if (bytes <= array.length - Long.BYTES) {
       return array;
     }

@@ -32,9 +32,9 @@ public final class BadValue extends IllegalArgumentException {
     return new BadValue(column, problem + advice);
   }
 
-  public static String shortened(String text, int most) {
+  public static String shortened(String text, int max) {
     String shown =
-        text.length() > most ? text.substring(0, text.offsetByCodePoints(most, -1)) + "..." : text;
+        text.length() > max ? text.substring(0, text.offsetByCodePoints(max, -1)) + "..." : text;
     return shown.replaceAll("[\\p{Cc}\\p{Cs}]", " ");
   }
 }

@@ -40,7 +40,7 @@ final class ChosenTypes {
     if (decimal.matches()) {
       int precision = Integer.parseInt(decimal.group(1));
       int scale = Integer.parseInt(decimal.group(2));
-      if (precision < Math.max(1, scale) || precision > Column.MOST_DIGITS) {
+      if (precision < Math.max(1, scale) || precision > Column.MAX_DIGITS) {
         throw new IllegalArgumentException(
             "the decimal of "
                 + name
@@ -54,7 +54,7 @@ final class ChosenTypes {
       case "long", "bigint" -> Column.of(name, Kind.LONG);
       case "float" -> Column.of(name, Kind.FLOAT);
       case "double" -> Column.of(name, Kind.DOUBLE);
-      case "decimal", "bigdecimal" -> Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
+      case "decimal", "bigdecimal" -> Column.decimal(name, Column.MAX_DIGITS, Column.USUAL_SCALE);
       case "boolean", "bool" -> Column.of(name, Kind.BOOLEAN);
       case "date", "localdate" -> Column.of(name, Kind.DATE);
       case "time", "localtime" -> Column.of(name, Kind.TIME);

@@ -29,7 +29,7 @@ public record Column(
     int scale,
     Class<?> declared) {
   /** The most digits that Spark and DuckDB read in a decimal. */
-  static final int MOST_DIGITS = 38;
+  static final int MAX_DIGITS = 38;
 
   /** Of a decimal whose digits nobody has named, as in Spark. */
   public static final int USUAL_SCALE = 18;
@@ -105,7 +105,7 @@ public record Column(
 
   /** Whether it is the decimal of those who have named no digits. */
   public boolean isUsualDecimal() {
-    return precision == MOST_DIGITS && scale == USUAL_SCALE;
+    return precision == MAX_DIGITS && scale == USUAL_SCALE;
   }
 
   public boolean isPlaceholder() {
@@ -126,7 +126,7 @@ public record Column(
     return new Column(otherName, kind, isOptional, children, precision, scale, declared);
   }
 
-  /** Whether this decimal has room for the number without rounding. */
+  /** Whether this decimal has space for the number without rounding. */
   boolean holds(BigDecimal number) {
     return number.signum() == 0
         || ((long) number.precision() - number.scale() <= precision - scale

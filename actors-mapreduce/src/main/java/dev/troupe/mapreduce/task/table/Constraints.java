@@ -32,7 +32,7 @@ public record Constraints(
     json.get(0).asMap().forEach((path, bits) -> all.bits.put(path, (int) bits.asLong()));
     json.get(1).asList().forEach(path -> all.notNull.add(path.asString()));
     if (json.asList().size() > 2) {
-      json.get(2).asMap().forEach((path, most) -> all.lengths.put(path, (int) most.asLong()));
+      json.get(2).asMap().forEach((path, max) -> all.lengths.put(path, (int) max.asLong()));
     }
     return all;
   }

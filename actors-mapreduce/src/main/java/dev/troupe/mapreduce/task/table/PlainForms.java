@@ -24,7 +24,7 @@ public record PlainForms(char point, boolean doubtsPoint, boolean hasTimes) {
   public static final long NONE = Long.MIN_VALUE;
 
   /** A long holds so many. */
-  private static final int MOST_DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
 
   /** A double holds so many, and the powers of ten up to there, so one division rounds rightly. */
   private static final int EXACT_DIGITS = 15;
@@ -87,7 +87,7 @@ public record PlainForms(char point, boolean doubtsPoint, boolean hasTimes) {
     int scale = Math.max(0, to - pointAt - 1);
     if (first >= pointAt
         || pointAt == to - 1
-        || pointAt - first + scale > MOST_DIGITS
+        || pointAt - first + scale > MAX_DIGITS
         || (doubtsPoint && scale == 3 && pointAt - first <= 3)) {
       return NONE;
     }

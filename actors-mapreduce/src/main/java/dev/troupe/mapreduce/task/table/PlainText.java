@@ -15,7 +15,7 @@ import java.util.Map;
 /** Writes plain values as text and as JSON, in the same way on every JDK. */
 public final class PlainText {
   /** A number with a larger exponent keeps it in its text. */
-  static final int MOST_ZEROS = 400;
+  static final int MAX_ZEROS = 400;
 
   /** A value that is written in JSON already. */
   record Json(String text) {}
@@ -26,8 +26,7 @@ public final class PlainText {
   public static String of(Object value) {
     if (value instanceof String text) {
       return text;
-    } else if (value instanceof BigDecimal number
-        && Math.abs((long) number.scale()) <= MOST_ZEROS) {
+    } else if (value instanceof BigDecimal number && Math.abs((long) number.scale()) <= MAX_ZEROS) {
       return number.toPlainString();
     } else if (value instanceof Double number) {
       return NumberOutput.toString(number.doubleValue(), true);

@@ -14,7 +14,7 @@ final class PlainTimes {
   private static final int DATE = "2026-12-31".length();
   private static final int TIME = "23:59:00".length();
   private static final int OFFSET = "+01:00".length();
-  private static final int MOST_DECIMALS = 9;
+  private static final int MAX_DECIMALS = 9;
 
   private PlainTimes() {}
 
@@ -60,7 +60,7 @@ final class PlainTimes {
 
   private static LocalTime time(byte[] bytes, int at, int to) {
     int decimals = to - at - TIME - 1;
-    boolean hasFraction = decimals > 0 && decimals <= MOST_DECIMALS && bytes[at + TIME] == '.';
+    boolean hasFraction = decimals > 0 && decimals <= MAX_DECIMALS && bytes[at + TIME] == '.';
     if ((to - at != TIME && !hasFraction) || bytes[at + 2] != ':' || bytes[at + 5] != ':') {
       return null;
     }
@@ -68,7 +68,7 @@ final class PlainTimes {
     int minute = number(bytes, at + 3, 2, 59);
     int second = number(bytes, at + 6, 2, 59);
     int nanos = hasFraction ? number(bytes, to - decimals, decimals, Integer.MAX_VALUE) : 0;
-    for (int i = decimals; hasFraction && i < MOST_DECIMALS; i++) {
+    for (int i = decimals; hasFraction && i < MAX_DECIMALS; i++) {
       nanos *= 10;
     }
     return (hour | minute | second | nanos) < 0 ? null : LocalTime.of(hour, minute, second, nanos);
@@ -83,8 +83,8 @@ final class PlainTimes {
         : ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
   }
 
-  /** -1 unless so many digits stand here, and are at most {@code most}. */
-  private static int number(byte[] bytes, int at, int digits, int most) {
+  /** -1 unless so many digits stand here, and are at most {@code max}. */
+  private static int number(byte[] bytes, int at, int digits, int max) {
     int number = 0;
     for (int i = at; i < at + digits; i++) {
       if (bytes[i] < '0' || bytes[i] > '9') {
@@ -92,6 +92,6 @@ final class PlainTimes {
       }
       number = 10 * number + (bytes[i] - '0');
     }
-    return number <= most ? number : -1;
+    return number <= max ? number : -1;
   }
 }

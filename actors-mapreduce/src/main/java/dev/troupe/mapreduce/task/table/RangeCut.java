@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 public final class RangeCut implements RandomInput {
   /** Reading over a smaller gap is cheaper than another request. */
-  private static final int LEAST_GAP = 32 << 10;
+  private static final int MIN_GAP = 32 << 10;
 
   private final BinaryFormat format;
   private final Split split;
@@ -85,7 +85,7 @@ public final class RangeCut implements RandomInput {
     List<Range> merged = new ArrayList<>();
     for (Range range : ranges.stream().sorted(Comparator.comparingLong(Range::start)).toList()) {
       int last = merged.size() - 1;
-      if (last >= 0 && range.start() - merged.get(last).end() < LEAST_GAP) {
+      if (last >= 0 && range.start() - merged.get(last).end() < MIN_GAP) {
         merged.set(
             last,
             new Range(merged.get(last).start(), Math.max(range.end(), merged.get(last).end())));

@@ -101,11 +101,11 @@ public final class RecordColumns {
 
   private static Column decimal(String name, Decimal digits) {
     if (digits == null) {
-      return Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
+      return Column.decimal(name, Column.MAX_DIGITS, Column.USUAL_SCALE);
     }
     if (digits.scale() < 0
         || digits.precision() < Math.max(1, digits.scale())
-        || digits.precision() > Column.MOST_DIGITS) {
+        || digits.precision() > Column.MAX_DIGITS) {
       throw new InvalidJobException(
           "the @Decimal of "
               + name

@@ -24,7 +24,7 @@ public final class SiblingPartitions {
           .toList();
 
   /** The latest may be without files. */
-  private static final int MOST_FOLDERS = 20;
+  private static final int MAX_FOLDERS = 20;
 
   private SiblingPartitions() {}
 
@@ -45,7 +45,7 @@ public final class SiblingPartitions {
           files.names(parent.isEmpty() ? "/" : parent).stream()
               .filter(namesakes.get())
               .sorted(Comparator.comparing(String::length).thenComparing(name -> name).reversed())
-              .limit(MOST_FOLDERS)
+              .limit(MAX_FOLDERS)
               .flatMap(name -> lastOf(files.files(parent + "/" + name), below).stream())
               .findFirst();
       if (last.isPresent()) {

@@ -16,7 +16,7 @@ public final class TypeInference {
   static final Column NO_COLUMNS = Column.of("row", Kind.RECORD);
 
   private static final int DIGITS_OF_LONG = 19;
-  private static final int MOST_FIELDS = 10_000;
+  private static final int MAX_FIELDS = 10_000;
 
   /** Values that only a double has, as Python, polars and Java print them. */
   private static final Set<String> OF_DOUBLES =
@@ -104,15 +104,15 @@ public final class TypeInference {
 
   /** All fractions get one type if they can, because readers round a table to its first file's. */
   private static Column ofNumber(String name, BigDecimal number) {
-    Column usual = Column.decimal(name, Column.MOST_DIGITS, Column.USUAL_SCALE);
+    Column usual = Column.decimal(name, Column.MAX_DIGITS, Column.USUAL_SCALE);
     if (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE) {
       return Column.of(name, Kind.LONG);
-    } else if (number.scale() == 0 && number.precision() <= Column.MOST_DIGITS) {
-      return Column.decimal(name, Column.MOST_DIGITS, 0);
+    } else if (number.scale() == 0 && number.precision() <= Column.MAX_DIGITS) {
+      return Column.decimal(name, Column.MAX_DIGITS, 0);
     } else if (usual.holds(number)) {
       return usual;
     }
-    return Column.of(name, number.precision() > Column.MOST_DIGITS ? Kind.STRING : Kind.DOUBLE);
+    return Column.of(name, number.precision() > Column.MAX_DIGITS ? Kind.STRING : Kind.DOUBLE);
   }
 
   public static Column merge(Column one, Column other) {
@@ -143,10 +143,10 @@ public final class TypeInference {
     Map<String, Column> fields = new LinkedHashMap<>();
     one.children().forEach(field -> fields.put(field.name(), field));
     other.children().forEach(field -> fields.merge(field.name(), field, TypeInference::merge));
-    if (fields.size() > MOST_FIELDS) {
+    if (fields.size() > MAX_FIELDS) {
       throw new InvalidJobException(
           "%s has more than %s different fields; a job of your own can read it as a Map"
-              .formatted(one.name(), MOST_FIELDS));
+              .formatted(one.name(), MAX_FIELDS));
     }
     return List.copyOf(fields.values());
   }
@@ -156,10 +156,10 @@ public final class TypeInference {
     int scale = Math.max(one.scale(), other.scale());
     int precision = Math.max(wholeDigits(one), wholeDigits(other)) + scale;
     // So many digits after the point come from printing doubles.
-    if (wider != Kind.DECIMAL || (precision > Column.MOST_DIGITS && scale > DIGITS_OF_LONG)) {
+    if (wider != Kind.DECIMAL || (precision > Column.MAX_DIGITS && scale > DIGITS_OF_LONG)) {
       return Column.of(one.name(), wider == Kind.LONG ? Kind.LONG : Kind.DOUBLE);
     }
-    return Column.decimal(one.name(), Math.min(Column.MOST_DIGITS, precision), scale);
+    return Column.decimal(one.name(), Math.min(Column.MAX_DIGITS, precision), scale);
   }
 
   private static int wholeDigits(Column number) {

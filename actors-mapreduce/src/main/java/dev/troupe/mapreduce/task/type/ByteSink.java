@@ -11,14 +11,14 @@ public final class ByteSink {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  private final int most;
+  private final int max;
   private byte[] array;
   private int length;
 
   /** Takes at most so many bytes; more are refused with a {@link TooLargeException}. */
-  public ByteSink(int most) {
-    this.most = most;
-    array = new byte[Math.min(256, most)];
+  public ByteSink(int max) {
+    this.max = max;
+    array = new byte[Math.min(256, max)];
   }
 
   /** The bytes so far are the first {@link #length()} of this array, until the next one comes. */
@@ -54,7 +54,7 @@ public final class ByteSink {
     LONG.set(array, at, value);
   }
 
-  /** Makes room for so many bytes, which the caller sets in {@link #array()} from there on. */
+  /** Makes space for so many bytes, which the caller sets in {@link #array()} from there on. */
   public int reserve(int count) {
     int at = length;
     if (count > array.length - at) {
@@ -71,9 +71,9 @@ public final class ByteSink {
 
   private void grow(int count) {
     long needed = (long) length + count;
-    if (needed > most) {
-      throw new TooLargeException(most);
+    if (needed > max) {
+      throw new TooLargeException(max);
     }
-    array = Arrays.copyOf(array, (int) Math.min(most, Math.max(needed, 2L * array.length)));
+    array = Arrays.copyOf(array, (int) Math.min(max, Math.max(needed, 2L * array.length)));
   }
 }

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 /** {@code BigDecimal} as a value: it keeps its scale, and its bytes are in no order. */
 class DecimalCodec implements Codec<BigDecimal> {
   /** A number with a larger exponent keeps it in its text. */
-  private static final int MOST_ZEROS = 400;
+  private static final int MAX_ZEROS = 400;
 
   private static final int DIGITS_OF_LONG = 18;
 
@@ -76,7 +76,7 @@ class DecimalCodec implements Codec<BigDecimal> {
       }
       BigDecimal value =
           new BigDecimal(digits.toString()).scaleByPowerOfTen(Math.toIntExact(exponent));
-      return value.scale() < 0 && value.scale() >= -MOST_ZEROS ? value.setScale(0) : value;
+      return value.scale() < 0 && value.scale() >= -MAX_ZEROS ? value.setScale(0) : value;
     }
   }
 }

@@ -7,11 +7,11 @@ public final class TooLargeException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  TooLargeException(int most) {
+  TooLargeException(int max) {
     super(
         String.format(
             Locale.ROOT,
             "a key or value has more than %,d bytes, the most that -D record.max-bytes allows",
-            most));
+            max));
   }
 }

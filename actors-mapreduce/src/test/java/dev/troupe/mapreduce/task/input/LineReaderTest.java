@@ -30,14 +30,14 @@ class LineReaderTest {
 
   private final Random random = new Random(1);
 
-  private List<String> lines(byte[] file, int splitBytes, int most, BadInput bad) {
+  private List<String> lines(byte[] file, int splitBytes, int max, BadInput bad) {
     TextEncoding encoding = TextEncoding.of(Arrays.copyOf(file, Math.min(4, file.length)), REPLACE);
     List<String> lines = new ArrayList<>();
     for (int start = 0; start < file.length; start += splitBytes) {
       Split split = new Split("/f", start, Math.min(file.length, start + splitBytes), file.length);
-      LineCut cut = new LineCut(split, encoding, most);
+      LineCut cut = new LineCut(split, encoding, max);
       try (Lines reader =
-          new LineReader(SplitText.of(file, cut, random), split, encoding, most, bad, true)) {
+          new LineReader(SplitText.of(file, cut, random), split, encoding, max, bad, true)) {
         while (reader.next()) {
           assertThat(bytes(reader)).isEqualTo(reader.value().getBytes(UTF_8));
           lines.add(reader.value());
@@ -59,13 +59,13 @@ class LineReaderTest {
       StringBuilder text = new StringBuilder();
       random.ints(random.nextInt(25), 0, PARTS.size()).forEach(i -> text.append(PARTS.get(i)));
       byte[] file = ("\ufeff" + text).getBytes(charset);
-      int most = round % 2 == 0 ? 1_000 : 1 + random.nextInt(30);
+      int max = round % 2 == 0 ? 1_000 : 1 + random.nextInt(30);
       List<String> all = text.toString().lines().toList();
       List<String> wanted =
-          all.stream().filter(line -> line.getBytes(charset).length <= most).toList();
+          all.stream().filter(line -> line.getBytes(charset).length <= max).toList();
       for (int splitBytes = 1; splitBytes <= file.length; splitBytes++) {
         BadInput bad = new BadInput("/f", true);
-        assertThat(lines(file, splitBytes, most, bad))
+        assertThat(lines(file, splitBytes, max, bad))
             .as("round %d, splits of %d", round, splitBytes)
             .isEqualTo(wanted);
         assertThat(bad.skipped()).isEqualTo(all.size() - wanted.size());

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What one job writes as pairs the next one reads, each pair in one split. */
 class PairsSplitTest {
 
-  private static final int MOST = 1 << 20;
+  private static final int MAX = 1 << 20;
 
   private final Codec<String> keys = Codecs.of(String.class);
   private final Codec<Long> values = Codecs.of(Long.class);
@@ -37,7 +37,7 @@ class PairsSplitTest {
   void write() throws Exception {
     Path path = folder.resolve("pairs");
     try (PairWriter<String, Long> writer =
-        PairWriter.of(OutputKind.PAIRS, path, keys, values, MOST)) {
+        PairWriter.of(OutputKind.PAIRS, path, keys, values, MAX)) {
       for (long i = 0; i < 3_000; i++) {
         // Some pairs are longer than a page, or than two.
         String key = i + "-" + "k".repeat(i % 1_000 == 500 ? 150_000 : (int) (i % 90));
@@ -61,7 +61,7 @@ class PairsSplitTest {
       BadInput bad = new BadInput("/in/p", false);
       PairsReader<String, V> reader =
           new PairsReader<>(
-              new ByteArrayInputStream(local.toByteArray()), split, keys, valueCodec, MOST, bad);
+              new ByteArrayInputStream(local.toByteArray()), split, keys, valueCodec, MAX, bad);
       while (reader.next()) {
         pairs.add(reader.key() + "=" + reader.value());
       }

@@ -20,11 +20,11 @@ final class SplitText {
       local.write(file, at, cut.take(file, at, length));
       at += length;
     }
-    int most = random.nextBoolean() ? 3 : 5_000;
+    int max = random.nextBoolean() ? 3 : 5_000;
     return new ByteArrayInputStream(local.toByteArray()) {
       @Override
       public synchronized int read(byte[] into, int offset, int length) {
-        return super.read(into, offset, Math.min(length, 1 + random.nextInt(most)));
+        return super.read(into, offset, Math.min(length, 1 + random.nextInt(max)));
       }
     };
   }

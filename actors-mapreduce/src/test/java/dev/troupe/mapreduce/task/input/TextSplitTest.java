@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each line is in one split, whole, wherever the splits are cut. */
 class TextSplitTest {
 
-  private static final int MOST = 100;
+  private static final int MAX = 100;
 
   private final BadInput strict = new BadInput("/in/file", false);
 
@@ -52,9 +52,9 @@ class TextSplitTest {
     for (int start = 0; start < file.length; start += splitBytes) {
       Split split =
           new Split("/in/file", start, Math.min(file.length, start + splitBytes), file.length);
-      byte[] local = cut(file, new LineCut(split, encoding, MOST), piece);
+      byte[] local = cut(file, new LineCut(split, encoding, MAX), piece);
       LineReader reader =
-          new LineReader(new ByteArrayInputStream(local), split, encoding, MOST, bad, true);
+          new LineReader(new ByteArrayInputStream(local), split, encoding, MAX, bad, true);
       while (reader.next()) {
         lines.add(reader.value());
         assertThat(reader.key()).isBetween(start - 3L, split.end() - 1);
@@ -110,17 +110,17 @@ class TextSplitTest {
       StringBuilder text = new StringBuilder("abcd");
       for (int line = random.nextInt(8); line > 0; line--) {
         text.append(List.of("\n", "\r", "\r\n").get(random.nextInt(3)));
-        text.append("x".repeat(random.nextInt(random.nextBoolean() ? 3 : 2 * MOST)));
+        text.append("x".repeat(random.nextInt(random.nextBoolean() ? 3 : 2 * MAX)));
       }
       byte[] file = text.toString().getBytes(StandardCharsets.UTF_8);
       int start = random.nextInt(file.length);
       Split split = new Split("f", start, random.nextInt(start, file.length) + 1, file.length);
       int skipped = random.nextInt(start, (int) split.end());
-      SplitCut skipping = new LineCut(split, encoding(file, Map.of()), MOST);
+      SplitCut skipping = new LineCut(split, encoding(file, Map.of()), MAX);
       assertThat(skipping.skipTo(skipped)).isTrue();
       int end = skipped + skipping.take(file, skipped, file.length - skipped);
 
-      byte[] seen = cut(file, new LineCut(split, encoding(file, Map.of()), MOST), 7);
+      byte[] seen = cut(file, new LineCut(split, encoding(file, Map.of()), MAX), 7);
       assertThat(linesAndSkips(Arrays.copyOfRange(file, (int) skipping.from(), end), split))
           .as("round %d", round)
           .isEqualTo(linesAndSkips(seen, split));
@@ -131,7 +131,7 @@ class TextSplitTest {
     BadInput lenient = new BadInput("f", true);
     TextEncoding utf8 = encoding(new byte[0], Map.of());
     LineReader reader =
-        new LineReader(new ByteArrayInputStream(local), split, utf8, MOST, lenient, true);
+        new LineReader(new ByteArrayInputStream(local), split, utf8, MAX, lenient, true);
     List<String> lines = new ArrayList<>();
     while (reader.next()) {
       lines.add(reader.key() + " " + reader.value());
@@ -143,10 +143,9 @@ class TextSplitTest {
   @Test
   void aSplitTakesNoMoreThanItsLines() {
     byte[] file = "12345\n789\nbcdef\nh".getBytes(StandardCharsets.UTF_8);
-    SplitCut cut = new LineCut(new Split("f", 6, 12, file.length), encoding(file, Map.of()), MOST);
+    SplitCut cut = new LineCut(new Split("f", 6, 12, file.length), encoding(file, Map.of()), MAX);
     assertThat(new String(cut(file, cut, 100), StandardCharsets.UTF_8)).isEqualTo("\n789\nbcdef\n");
-    SplitCut within =
-        new LineCut(new Split("f", 1, 4, file.length), encoding(file, Map.of()), MOST);
+    SplitCut within = new LineCut(new Split("f", 1, 4, file.length), encoding(file, Map.of()), MAX);
     assertThat(cut(file, within, 100)).hasSize(4);
   }
 
@@ -191,7 +190,7 @@ class TextSplitTest {
   void badLinesAreCountedWhereTheJobSkips() {
     BadInput lenient = new BadInput("/in/file", true);
     byte[] file =
-        ("a\n\u00ef\n" + "x".repeat(MOST + 1) + "\nb\n" + "y".repeat(3 * MOST))
+        ("a\n\u00ef\n" + "x".repeat(MAX + 1) + "\nb\n" + "y".repeat(3 * MAX))
             .getBytes(StandardCharsets.ISO_8859_1);
     assertThat(lines(file, 50, 7, Map.of(), lenient)).containsExactly("a", "b");
     assertThat(lenient.skipped()).isEqualTo(3);
@@ -208,8 +207,8 @@ class TextSplitTest {
     byte[] file = new byte[1_000_000];
     Arrays.fill(file, (byte) 'x');
     TextEncoding encoding = encoding(file, Map.of());
-    SplitCut cut = new LineCut(new Split("f", 0, 10, file.length), encoding, MOST);
-    assertThat(cut(file, cut, 10_000)).hasSizeLessThan(2 * MOST);
+    SplitCut cut = new LineCut(new Split("f", 0, 10, file.length), encoding, MAX);
+    assertThat(cut(file, cut, 10_000)).hasSizeLessThan(2 * MAX);
     assertThatThrownBy(() -> lines(file, 10, 100))
         .hasMessageContaining("a line of more than 100 bytes")
         .hasMessageContaining("-D record.max-bytes=N");

@@ -125,13 +125,13 @@ class RepeatCountsTest {
   void aFrequentKeyIsHandedOverInFewPieces() {
     List<Integer> pieces = new ArrayList<>();
     RepeatCounts counts = new RepeatCounts(1 << 20, (key, value, times) -> pieces.add(times));
-    for (int i = 0; i < 3 * RepeatCounts.MOST_TIMES + 5; i++) {
+    for (int i = 0; i < 3 * RepeatCounts.MAX_TIMES + 5; i++) {
       assertThat(counts.add(sink("fourteen bytes"), sink("1"))).isTrue();
     }
     counts.end();
-    assertThat(pieces).hasSize(4).startsWith(RepeatCounts.MOST_TIMES, RepeatCounts.MOST_TIMES);
+    assertThat(pieces).hasSize(4).startsWith(RepeatCounts.MAX_TIMES, RepeatCounts.MAX_TIMES);
     assertThat(pieces.stream().mapToInt(times -> times).sum())
-        .isEqualTo(3 * RepeatCounts.MOST_TIMES + 5);
+        .isEqualTo(3 * RepeatCounts.MAX_TIMES + 5);
   }
 
   /** Some keys differ only in their length, and others only in the first or second long. */
@@ -145,7 +145,7 @@ class RepeatCountsTest {
         new RepeatCounts(
             400 << seed,
             (key, value, times) -> {
-              assertThat(times).isBetween(1, RepeatCounts.MOST_TIMES);
+              assertThat(times).isBetween(1, RepeatCounts.MAX_TIMES);
               found.merge(new String(key.toBytes(), UTF_8), times, Integer::sum);
             });
     for (int burst = 0; burst < 300; burst++) {

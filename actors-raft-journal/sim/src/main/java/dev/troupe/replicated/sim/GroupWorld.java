@@ -41,7 +41,7 @@ final class GroupWorld extends SimWorld {
     super(seed, (seed % 8 < 4 ? SETTINGS : READ_BY_LEASE).withReplayHint(replay));
   }
 
-  /** Starts the nodes; {@code atStart} runs in each life of each. */
+  /** Starts the nodes; {@code atStart} runs in each incarnation of each. */
   void start(BiConsumer<SimNode, ActorSystem<?>> atStart) {
     Stream.concat(MEMBERS.stream(), Stream.of(CLIENT))
         .forEach(name -> sim.node(name, world -> root(world, atStart)));
@@ -67,10 +67,10 @@ final class GroupWorld extends SimWorld {
     }
   }
 
-  /** Whether the node's life of this moment still lasts. */
-  static BooleanSupplier lifeOf(SimNode node) {
-    int life = node.lives();
-    return () -> node.isUp() && node.lives() == life;
+  /** Whether the node's incarnation of this moment still lasts. */
+  static BooleanSupplier incarnationOf(SimNode node) {
+    int incarnation = node.lives();
+    return () -> node.isUp() && node.lives() == incarnation;
   }
 
   /** Tries something now and then until the condition holds; for the quiet end. */

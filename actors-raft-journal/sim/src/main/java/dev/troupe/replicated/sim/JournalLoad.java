@@ -113,7 +113,7 @@ final class JournalLoad {
     Incarnation(SimNode node) {
       super(id, deletes);
       this.node = node;
-      this.alive = GroupWorld.lifeOf(node);
+      this.alive = GroupWorld.incarnationOf(node);
     }
 
     @Override

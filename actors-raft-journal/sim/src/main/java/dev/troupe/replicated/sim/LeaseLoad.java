@@ -35,7 +35,7 @@ final class LeaseLoad {
   void join(SimNode node, ActorSystem<?> system) {
     RaftLease lease =
         (RaftLease) LeaseProvider.get(system).getLease(NAME, RaftLease.CONFIG_PATH, node.name());
-    contenders.put(node.name(), new Contender(node, lease, GroupWorld.lifeOf(node)));
+    contenders.put(node.name(), new Contender(node, lease, GroupWorld.incarnationOf(node)));
   }
 
   void step() {

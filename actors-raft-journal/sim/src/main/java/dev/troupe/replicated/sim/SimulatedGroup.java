@@ -44,7 +44,7 @@ public final class SimulatedGroup {
 
   private final SimTransports transports = new SimTransports();
 
-  /** In each life of each node. */
+  /** In each incarnation of each node. */
   public void start(ActorContext<?> root, SimNodeContext world) {
     ReplicatedGroup.start(root.getSystem(), setup(root, world));
   }

@@ -64,7 +64,7 @@ final class SingletonLoad {
     world.count("runs of the singleton");
     world.require(tokens.add(token), "each run has a token of its own", "token " + token);
     world.require(!hosts().contains(node), "a node has one run at a time", node.name());
-    running.put(token, new Run(node, GroupWorld.lifeOf(node)));
+    running.put(token, new Run(node, GroupWorld.incarnationOf(node)));
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(ON_ITS_OWN, Duration.ofMillis(50));

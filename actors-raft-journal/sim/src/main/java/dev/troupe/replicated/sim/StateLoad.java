@@ -86,7 +86,7 @@ final class StateLoad {
     Incarnation(SimNode node) {
       super(ID);
       this.node = node;
-      this.alive = GroupWorld.lifeOf(node);
+      this.alive = GroupWorld.incarnationOf(node);
     }
 
     @Override

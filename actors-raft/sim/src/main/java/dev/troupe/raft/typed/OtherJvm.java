@@ -35,7 +35,7 @@ final class OtherJvm {
   private static final String MARK = "replay:";
 
   /** Each start has an even chance of the wanted direction. */
-  private static final int MOST_STARTS = 60;
+  private static final int MAX_STARTS = 60;
 
   private static final long LIMIT_MINUTES = 5;
   private static final Map<Boolean, OtherJvm> BY_DIRECTION = new HashMap<>();
@@ -96,7 +96,7 @@ final class OtherJvm {
         .filter(it -> it.matches("-ea.*|--add-(opens|exports)=.*|--enable-preview"))
         .forEach(command::add);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), OtherJvm.class.getName()));
-    for (int starts = 0; starts < MOST_STARTS; starts++) {
+    for (int starts = 0; starts < MAX_STARTS; starts++) {
       OtherJvm jvm =
           new OtherJvm(
               new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start());

@@ -27,12 +27,12 @@ public final class Attempt {
   }
 
   /** In bytes copied, or what takes about as long: some seconds. */
-  private static final long MOST_WORK = 4L << 30;
+  private static final long MAX_WORK = 4L << 30;
 
   private static final int WORK_PER_COMMAND = 1024;
   private static final int LARGE_REPLY = 1 << 20;
-  private static final long LEAST_MEMORY = 128L << 20;
-  private static final long MOST_MEMORY = 1L << 30;
+  private static final long MIN_MEMORY = 128L << 20;
+  private static final long MAX_MEMORY = 1L << 30;
 
   private final Store store;
   private final UndoLog log;
@@ -45,7 +45,7 @@ public final class Attempt {
   private Attempt(Store store, long memory) {
     this.store = store;
     this.log = new UndoLog(store, true);
-    this.memory = Math.min(MOST_MEMORY, Math.max(LEAST_MEMORY, memory));
+    this.memory = Math.min(MAX_MEMORY, Math.max(MIN_MEMORY, memory));
     this.bytesBefore = store.bytes();
     this.eventBytesBefore = store.feed().bytes();
   }
@@ -90,7 +90,7 @@ public final class Attempt {
 
   /**
    * Whether a script outside a transaction may return so many bytes. Laravel's returns all the jobs
-   * that it has moved, so the undo log makes room for a large reply.
+   * that it has moved, so the undo log makes space for a large reply.
    */
   public boolean endsWithReplyOf(long bytes) {
     settled = bytes > LARGE_REPLY && bytes <= largestReply();
@@ -128,7 +128,7 @@ public final class Attempt {
 
   public void charge(long more) {
     work += more;
-    if (work > MOST_WORK) {
+    if (work > MAX_WORK) {
       throw tooLarge("the commands would hold up the store for too long");
     }
   }
@@ -140,8 +140,8 @@ public final class Attempt {
 
   private void checkGrowth() {
     long events = store.feed().bytes() - eventBytesBefore;
-    if (events > Feed.MOST_OF_ENTRY) {
-      throw tooLarge("the commands may publish at most " + Feed.MOST_OF_ENTRY + " bytes");
+    if (events > Feed.MAX_OF_ENTRY) {
+      throw tooLarge("the commands may publish at most " + Feed.MAX_OF_ENTRY + " bytes");
     }
     if (store.bytes() - bytesBefore + log.bytes() > memory / 2) {
       throw tooLarge(

@@ -28,15 +28,15 @@ final class SlotKeys {
         : KvErrors.MALFORMED;
   }
 
-  private static byte[] keys(SlotTable table, long hiddenUntil, long most, int room) {
+  private static byte[] keys(SlotTable table, long hiddenUntil, long max, int space) {
     List<byte[]> found = new ArrayList<>();
     long size = 0;
     for (Entry e = table == null ? null : table.first();
-        e != null && found.size() < most;
+        e != null && found.size() < max;
         e = table.after(e)) {
       if (e.deadline > hiddenUntil) {
         size += Resp.bulkSize(e.key.length);
-        if (size > room) {
+        if (size > space) {
           return KvErrors.REPLY_TOO_LARGE;
         }
         found.add(Resp.bulk(e.key));

@@ -9,13 +9,13 @@ import dev.troupe.raft.kv.keyspace.Store;
 
 /** Runs the commands on collections on a store. */
 record StoreKeyspace(Store store, long time, boolean countsHits) implements Keyspace {
-  /** {@code room} bounds the reply, beside the command's own limit. */
-  static byte[] run(Store store, KvReader ask, long time, long room) {
+  /** {@code space} bounds the reply, beside the command's own limit. */
+  static byte[] run(Store store, KvReader ask, long time, long space) {
     Invocation command = Invocation.decode(ask);
     try {
       return command == null
           ? KvErrors.MALFORMED
-          : command.run(new StoreKeyspace(store, time, ask.op().isQuery()), room);
+          : command.run(new StoreKeyspace(store, time, ask.op().isQuery()), space);
     } catch (CommandException e) {
       return Resp.error(e.getMessage());
     }

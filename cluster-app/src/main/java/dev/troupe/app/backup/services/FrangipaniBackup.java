@@ -43,7 +43,7 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * Frangipani in a backup. A piece is a whole file, known by its inode and the time of its last
- * change, which no program can set. It is compressed, so that holes take hardly any room.
+ * change, which no program can set. It is compressed, so that holes take hardly any space.
  */
 final class FrangipaniBackup implements FileService {
   private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -190,7 +190,7 @@ final class GfsWriter {
     int header = Integer.BYTES;
     await(
         bytes(entry, from, to)
-            .via(Framing.lengthField(header, 0, header + RecordFormat.MOST, ByteOrder.BIG_ENDIAN))
+            .via(Framing.lengthField(header, 0, header + RecordFormat.MAX, ByteOrder.BIG_ENDIAN))
             .map(record -> record.drop(header))
             .groupedWeighted(APPEND_BYTES, record -> (long) record.size() + RECORD_COST)
             .mapAsync(1, records -> appendAll(draft, records).thenApply(none -> records.size()))

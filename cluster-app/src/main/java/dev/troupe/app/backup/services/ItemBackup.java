@@ -37,7 +37,7 @@ import java.util.Optional;
  */
 final class ItemBackup implements ServiceBackup.Data {
   private static final long MAGIC = 0x54_52_43_52_41_51_00_01L; // TRCRAQ, version 1
-  private static final int MOST_PAGE_BYTES = 4 << 20;
+  private static final int MAX_PAGE_BYTES = 4 << 20;
 
   /** How long a request is repeated; it outlasts the pause after a failure. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -129,7 +129,7 @@ final class ItemBackup implements ServiceBackup.Data {
       }
       Instant taken = Instant.ofEpochMilli(in.readLong());
       for (int length = in.readInt(); length != 0; length = in.readInt()) {
-        if (length < Integer.BYTES || length > MOST_PAGE_BYTES) {
+        if (length < Integer.BYTES || length > MAX_PAGE_BYTES) {
           throw new IOException("a page of " + length + " bytes");
         }
         byte[] page = new byte[length];

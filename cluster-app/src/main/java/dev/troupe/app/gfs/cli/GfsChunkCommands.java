@@ -1,6 +1,6 @@
 package dev.troupe.app.gfs.cli;
 
-import static dev.troupe.app.gfs.cli.GfsCareCommands.connection;
+import static dev.troupe.app.gfs.cli.GfsAdminCommands.connection;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.files.FileCommand;

@@ -45,9 +45,9 @@ public class GfsCommand extends FileCommand.Group {
         GfsQuotaCommand.class,
         GfsNameCommands.SetReplication.class,
         GfsChunkCommands.Locations.class,
-        GfsCareCommands.Fsck.class,
-        GfsCareCommands.Df.class,
-        GfsCareCommands.Balance.class,
+        GfsAdminCommands.Fsck.class,
+        GfsAdminCommands.Df.class,
+        GfsAdminCommands.Balance.class,
         GfsSnapshotCommand.class,
       })
   public static final class All extends GfsCommand {}

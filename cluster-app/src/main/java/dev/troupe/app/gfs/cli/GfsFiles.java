@@ -43,12 +43,12 @@ record GfsFiles(
   }
 
   @Override
-  public <T> T atOneMoment(List<String> patterns, Look<T> look) throws IOException {
+  public <T> T atOneMoment(List<String> patterns, Check<T> check) throws IOException {
     CommitWatch watch = GfsTree.watch(connection.gfs(), patterns);
-    for (int i = 0; i < CommitWatch.MOST_LOOKS; i++) {
+    for (int i = 0; i < CommitWatch.MAX_LOOKS; i++) {
       List<Long> before = await(watch.times());
       try {
-        T seen = look.run();
+        T seen = check.run();
         if (await(watch.times()).equals(before)) {
           return seen;
         }

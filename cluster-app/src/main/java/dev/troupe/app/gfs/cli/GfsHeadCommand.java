@@ -53,8 +53,8 @@ final class GfsHeadCommand extends FileCommand {
 
   @Override
   public Integer call() throws Exception {
-    if (rows < 1 || rows > FirstRows.MOST) {
-      throw CommandFailure.usage("--rows must be from 1 to " + FirstRows.MOST);
+    if (rows < 1 || rows > FirstRows.MAX) {
+      throw CommandFailure.usage("--rows must be from 1 to " + FirstRows.MAX);
     } else if (local) {
       show(LocalFiles.source(), NativeText.fileName(path));
       return printResult();

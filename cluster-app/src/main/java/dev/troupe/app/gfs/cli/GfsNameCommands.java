@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of GFS about the room that files take. */
+/** The commands of GFS about the space that files take. */
 final class GfsNameCommands {
   private static final int PAGE = 500;
 
@@ -132,7 +132,7 @@ final class GfsNameCommands {
       result.put("replication", replication).put("files", seen).put("changed", changed);
       say(
           "changed %,d of %s to replication %d",
-          changed, GfsCareCommands.count(seen, "file"), replication);
+          changed, GfsAdminCommands.count(seen, "file"), replication);
     }
 
     private void set(GfsConnection connection, List<FileStatus> some, Counting progress) {

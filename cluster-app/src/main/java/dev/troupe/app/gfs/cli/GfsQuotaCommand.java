@@ -62,9 +62,9 @@ final class GfsQuotaCommand extends FileCommand {
     command.result.set("quotas", Json.MAPPER.valueToTree(quotas));
   }
 
-  private static Quota set(RemoteFiles files, String path, long bytes, long mostFiles) {
+  private static Quota set(RemoteFiles files, String path, long bytes, long maxFiles) {
     return GfsConnection.await(
-        ((GfsFiles) files).connection().gfs().setQuota(path, bytes, mostFiles));
+        ((GfsFiles) files).connection().gfs().setQuota(path, bytes, maxFiles));
   }
 
   @Command(
@@ -89,14 +89,14 @@ final class GfsQuotaCommand extends FileCommand {
         paramLabel = "N",
         converter = QuotaText.Files.class,
         description = "Files and folders, or none (default: as it is).")
-    private long mostFiles = Quota.UNCHANGED;
+    private long maxFiles = Quota.UNCHANGED;
 
     @Override
     public void work(RemoteFiles files) {
-      if (bytes == Quota.UNCHANGED && mostFiles == Quota.UNCHANGED) {
+      if (bytes == Quota.UNCHANGED && maxFiles == Quota.UNCHANGED) {
         throw CommandFailure.usage("give --bytes, --files or both");
       }
-      Quota now = set(files, path, bytes, mostFiles);
+      Quota now = set(files, path, bytes, maxFiles);
       show(this, List.of(now));
       if ((now.bytes() != Quota.NONE && now.usedBytes() > now.bytes())
           || (now.files() != Quota.NONE && now.usedFiles() > now.files())) {

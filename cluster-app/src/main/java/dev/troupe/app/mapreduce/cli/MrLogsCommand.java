@@ -152,8 +152,8 @@ final class MrLogsCommand extends MrClientBase {
           public InputStream nextElement() {
             long from = offset;
             offset = log.bytes(); // if the read fails, closing must not try again
-            int most = (int) Math.min(TaskLogs.PIECE, log.bytes() - from);
-            byte[] bytes = client.readLog(log, from, most);
+            int max = (int) Math.min(TaskLogs.PIECE, log.bytes() - from);
+            byte[] bytes = client.readLog(log, from, max);
             offset = bytes.length == 0 ? offset : from + bytes.length;
             return new ByteArrayInputStream(bytes);
           }

@@ -109,8 +109,8 @@ final class MrRunCommand extends MrJobCommands.Start {
       throw new ParameterException(
           spec.commandLine(),
           "Name a .java file, or --jar and --job, and then the inputs and the output folder.");
-    } else if (head != null && (head < 1 || head > FirstRows.MOST)) {
-      throw CommandFailure.usage("--head must be from 1 to " + FirstRows.MOST);
+    } else if (head != null && (head < 1 || head > FirstRows.MAX)) {
+      throw CommandFailure.usage("--head must be from 1 to " + FirstRows.MAX);
     } else if (watch) {
       return watch();
     } else if (jar != null) {
@@ -165,7 +165,7 @@ final class MrRunCommand extends MrJobCommands.Start {
     }
     String last = paths.get(paths.size() - 1);
     OwnOutput.Folder folder = local ? OwnOutput.onDisk(last) : OwnOutput.inGfs(kept.get(), last);
-    boolean free = output.makeRoom(folder);
+    boolean free = output.makeSpace(folder);
     int status = runCompiled();
     if (free && status == ExitCode.OK && unwritten == null) {
       output.claim(folder);

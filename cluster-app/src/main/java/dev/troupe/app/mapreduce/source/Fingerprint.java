@@ -28,7 +28,7 @@ record Fingerprint(Kind kind, Path path, String hash) {
 
   static Fingerprint of(Kind kind, Path path) {
     try {
-      return new Fingerprint(kind, path, Files.exists(path) ? hash(look(kind, path)) : "missing");
+      return new Fingerprint(kind, path, Files.exists(path) ? hash(check(kind, path)) : "missing");
     } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
       return new Fingerprint(kind, path, "");
     }
@@ -43,7 +43,7 @@ record Fingerprint(Kind kind, Path path, String hash) {
     return HexFormat.of().formatHex(Hashes.named("SHA-256").digest(bytes));
   }
 
-  private static byte[] look(Kind kind, Path path) throws IOException {
+  private static byte[] check(Kind kind, Path path) throws IOException {
     return switch (kind) {
       case SOURCE -> Files.readAllBytes(path);
       case PACKAGE -> sourcesIn(path).toString().getBytes(UTF_8);

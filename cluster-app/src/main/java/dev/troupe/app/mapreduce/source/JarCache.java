@@ -30,8 +30,8 @@ import java.util.zip.CRC32;
  * checksum, so commands need no lock. Whatever goes wrong here only costs a compilation.
  */
 record JarCache(Path folder) {
-  static final int MOST_ENTRIES = 200;
-  static final int MOST_BYTES_OF_ENTRY = 1 << 20;
+  static final int MAX_ENTRIES = 200;
+  static final int MAX_BYTES_OF_ENTRY = 1 << 20;
 
   private static final Set<PosixFilePermission> PRIVATE =
       PosixFilePermissions.fromString("rwx------");
@@ -98,9 +98,9 @@ record JarCache(Path folder) {
       }
       out.write(jar);
       byte[] entry = bytes.toByteArray();
-      if (entry.length <= MOST_BYTES_OF_ENTRY && used.stream().allMatch(Fingerprint::holds)) {
+      if (entry.length <= MAX_BYTES_OF_ENTRY && used.stream().allMatch(Fingerprint::holds)) {
         ByteBuffer.wrap(entry).putLong(checksum(entry));
-        makeRoom();
+        makeSpace();
         replace(fileOf(key), entry);
       }
     } catch (IOException e) {
@@ -118,13 +118,13 @@ record JarCache(Path folder) {
   }
 
   /** Deletes the files that were used least recently, and so in time a killed command's draft. */
-  private void makeRoom() {
+  private void makeSpace() {
     File[] files = folder.toFile().listFiles();
-    if (files != null && files.length >= MOST_ENTRIES) {
+    if (files != null && files.length >= MAX_ENTRIES) {
       Arrays.stream(files)
           .map(file -> Map.entry(file.lastModified(), file))
           .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
-          .skip(MOST_ENTRIES - 1)
+          .skip(MAX_ENTRIES - 1)
           .forEach(old -> old.getValue().delete());
     }
   }

@@ -37,7 +37,7 @@ public final class OwnOutput {
     boolean mayExist();
 
     /** Differs after any change within. */
-    List<?> look() throws IOException;
+    List<?> check() throws IOException;
 
     /** Deletes what the latest look has found. False if something has changed since, and stays. */
     boolean delete() throws IOException;
@@ -54,7 +54,7 @@ public final class OwnOutput {
   }
 
   /** Deletes the session's earlier output. False if something else is there, which stays. */
-  public boolean makeRoom(Folder folder) throws IOException {
+  public boolean makeSpace(Folder folder) throws IOException {
     if (!folder.mayExist()) {
       return true;
     } else if (digest.equals(NONE)) {
@@ -76,8 +76,8 @@ public final class OwnOutput {
   }
 
   private static String digestOf(Folder folder) throws IOException {
-    byte[] look = folder.look().toString().getBytes(UTF_8);
-    return HexFormat.of().formatHex(Hashes.named("SHA-256").digest(look));
+    byte[] check = folder.check().toString().getBytes(UTF_8);
+    return HexFormat.of().formatHex(Hashes.named("SHA-256").digest(check));
   }
 
   public static Folder onDisk(String path) {
@@ -98,18 +98,18 @@ public final class OwnOutput {
     }
 
     @Override
-    public List<?> look() throws IOException {
+    public List<?> check() throws IOException {
       found.clear();
       try (Stream<Path> all = Files.walk(Path.of(path))) {
         all.sorted(Comparator.reverseOrder()).forEach(found::add);
       }
-      List<String> look = new ArrayList<>();
+      List<String> check = new ArrayList<>();
       for (Path file : found) {
         var it = Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS);
         String content = it.isDirectory() ? "" : it.size() + " " + it.lastModifiedTime();
-        look.add(file + " " + it.fileKey() + " " + content);
+        check.add(file + " " + it.fileKey() + " " + content);
       }
-      return look;
+      return check;
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class OwnOutput {
 
     /** The totals also count the files that a job would skip. */
     @Override
-    public List<?> look() {
+    public List<?> check() {
       found.clear();
       found.addAll(contentOf(path));
       return List.of(found, GfsConnection.await(files.version(path)));

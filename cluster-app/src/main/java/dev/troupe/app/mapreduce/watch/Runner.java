@@ -26,7 +26,7 @@ public final class Runner {
   static final String SOCKET = "troupe.watch.socket";
   static final String CANCELLED = "-- cancelled by a newer save";
 
-  private static final long MOST_OUTSIDE_HEAP = 192L << 20;
+  private static final long MAX_OUTSIDE_HEAP = 192L << 20;
 
   /**
    * Asks for a run, which gets one {@link Answer}.
@@ -49,7 +49,7 @@ public final class Runner {
   private final Work work;
   private volatile boolean cancelled;
   private volatile boolean ending;
-  private volatile boolean hadRoom = true;
+  private volatile boolean hadSpace = true;
 
   /** The command tells failures as if it had run alone. */
   public Runner(CommandLine command, Work work) {
@@ -95,12 +95,12 @@ public final class Runner {
         () -> {
           boolean fit = false;
           try {
-            fit = tell(result, order) && before.equals(state()) && hadRoom;
+            fit = tell(result, order) && before.equals(state()) && hadSpace;
           } finally {
             answer(answers, new Answer(output.digest(), fit));
           }
           if (!cancelled) { // else the next run is about to begin
-            hadRoom = hasRoom();
+            hadSpace = hasSpace();
           }
         });
     return run;
@@ -173,10 +173,10 @@ public final class Runner {
   }
 
   /** The collection also unloads the run's classes, at a time when nobody waits. */
-  private static boolean hasRoom() {
+  private static boolean hasSpace() {
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
     memory.gc();
     return memory.getHeapMemoryUsage().getUsed() < Runtime.getRuntime().maxMemory() / 4
-        && memory.getNonHeapMemoryUsage().getUsed() < MOST_OUTSIDE_HEAP;
+        && memory.getNonHeapMemoryUsage().getUsed() < MAX_OUTSIDE_HEAP;
   }
 }

@@ -65,7 +65,7 @@ final class NonVoterFormation {
   private Optional<Incarnation> joining = Optional.empty();
 
   /** What is to be done now. To be asked every second at least. */
-  Optional<Step> look(View view) {
+  Optional<Step> check(View view) {
     lasting.look(view.nanos());
     Optional<JoinReply> best = view.best().filter(JoinReply::inCluster);
     if (view.cluster().isEmpty()) {

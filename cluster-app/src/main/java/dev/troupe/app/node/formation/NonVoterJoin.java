@@ -38,7 +38,7 @@ import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
  */
 final class NonVoterJoin extends AbstractBehavior<Object> {
 
-  private enum Look {
+  private enum Check {
     REGULAR
   }
 
@@ -77,7 +77,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
     voters = new RememberedVoters(settings.data(), lookup.seeds());
     cluster = Cluster.get(context.getSystem());
     self = Incarnation.of(cluster.selfUniqueAddress());
-    timers.startTimerWithFixedDelay(Look.REGULAR, Duration.ZERO, ClusterFormation.INTERVAL);
+    timers.startTimerWithFixedDelay(Check.REGULAR, Duration.ZERO, ClusterFormation.INTERVAL);
   }
 
   static void start(ActorSystem<?> system, NodeSettings settings) {
@@ -110,7 +110,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onMessageEquals(Look.REGULAR, this::onRegular)
+        .onMessageEquals(Check.REGULAR, this::onRegular)
         .onMessage(JoinReply.class, this::onReply)
         .onMessage(Found.class, this::onFound)
         .onMessage(ThisActorSystemQuarantinedEvent.class, this::onComplaint)
@@ -222,7 +222,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
     if (JoinStatus.of(getContext().getSystem()).set(view.problem())) {
       getContext().getLog().info(view.problem().orElse("is in the cluster"));
     }
-    Optional<Formation.Step> step = formation.look(view);
+    Optional<Formation.Step> step = formation.check(view);
     return step.isPresent() ? carryOut(step.get()) : this;
   }
 

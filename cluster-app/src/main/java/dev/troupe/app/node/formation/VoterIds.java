@@ -24,7 +24,7 @@ final class VoterIds {
   private static final Logger LOG = LoggerFactory.getLogger(VoterIds.class);
 
   /** Of voters that were replaced, the oldest are forgotten. */
-  private static final int MOST = 64;
+  private static final int MAX = 64;
 
   private final Path file;
   private final List<String> known = new ArrayList<>();
@@ -82,7 +82,7 @@ final class VoterIds {
       return;
     }
     known.add(id);
-    known.subList(0, Math.max(0, known.size() - MOST)).clear();
+    known.subList(0, Math.max(0, known.size() - MAX)).clear();
     try {
       Disk.replace(file, String.join("\n", known) + "\n");
     } catch (IOException e) {

@@ -43,7 +43,7 @@ public record DiskReport(DiskBudget budget) {
     return all;
   }
 
-  /** A service without room stays ready, since it still reads and deletes. */
+  /** A service without space stays ready, since it still reads and deletes. */
   public ServiceStatus correct(String service, ServiceStatus told) {
     Optional<String> shortage =
         shortage(service)
@@ -85,7 +85,7 @@ public record DiskReport(DiskBudget budget) {
           system,
           "room.inodes",
           "Files that it may still make; NaN if the disk counts no inodes",
-          () -> roomInInodes(system));
+          () -> spaceInInodes(system));
       gauge(
           registry,
           system,
@@ -95,10 +95,10 @@ public record DiskReport(DiskBudget budget) {
     }
   }
 
-  private double roomInInodes(String system) {
+  private double spaceInInodes(String system) {
     return accounts(system).stream()
-        .flatMapToLong(account -> account.roomInInodes().stream())
-        .mapToDouble(room -> (double) Math.max(0, room))
+        .flatMapToLong(account -> account.spaceInInodes().stream())
+        .mapToDouble(space -> (double) Math.max(0, space))
         .max()
         .orElse(Double.NaN);
   }

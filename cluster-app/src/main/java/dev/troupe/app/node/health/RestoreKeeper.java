@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /** Keeps this node's {@link RestoreMark} in its folder, and closes the ports by it. */
 public final class RestoreKeeper implements Extension {
   private static final String NAME = "restore-keeper";
-  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Duration CHECK = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private static final ExtensionId<RestoreKeeper> ID =
@@ -103,7 +103,7 @@ public final class RestoreKeeper implements Extension {
             .stream()
                 .map(
                     voter ->
-                        StatusExchange.ask(system, voter, LOOK.multipliedBy(4))
+                        StatusExchange.ask(system, voter, CHECK.multipliedBy(4))
                             .thenApply(status -> status.map(it -> learn(self, it))))
                 .toList();
 
@@ -114,7 +114,7 @@ public final class RestoreKeeper implements Extension {
                   long answers = asked.stream().filter(it -> it.join().isPresent()).count();
                   Runnable again =
                       () -> catchUp(self, voters, hasHeard || 2 * answers > asked.size());
-                  system.scheduler().scheduleOnce(LOOK, again, system.executionContext());
+                  system.scheduler().scheduleOnce(CHECK, again, system.executionContext());
                 });
   }
 

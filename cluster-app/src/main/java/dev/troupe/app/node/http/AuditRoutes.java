@@ -29,7 +29,7 @@ record AuditRoutes(RunningNode node, NodeStatuses others) {
   /** A user with a right to the store can copy it, too. */
   private static final Set<Action> OF_USERS = Set.of(Action.BACKUP, Action.RESTORE);
 
-  private static final int MOST_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 64 << 10;
 
   NodeService.Route route() {
     LongCalls calls =
@@ -67,7 +67,7 @@ record AuditRoutes(RunningNode node, NodeStatuses others) {
   /** A user's reports must not push out the administrators' changes. */
   private void report(LongCalls.Call call) throws IOException {
     AuditClient.Report report =
-        Json.MAPPER.readValue(call.body().readNBytes(MOST_BYTES), AuditClient.Report.class);
+        Json.MAPPER.readValue(call.body().readNBytes(MAX_BYTES), AuditClient.Report.class);
     boolean ofAdmin = call.user().map(Login::isAdmin).orElse(true);
     if (report.action() == null
         || report.details() == null

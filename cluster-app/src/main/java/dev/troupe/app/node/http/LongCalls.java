@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LongCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LongCalls.class);
-  private static final int MOST_CALLS = 24;
+  private static final int MAX_CALLS = 24;
   private static final int PIECE_BYTES = 64 << 10;
 
   /** For a client that neither sends nor takes anything. */
@@ -85,7 +85,7 @@ public final class LongCalls implements AutoCloseable {
       String role,
       boolean open,
       ToIntFunction<Exception> statusOf) {
-    this(system, data, role, open, statusOf, MOST_CALLS);
+    this(system, data, role, open, statusOf, MAX_CALLS);
   }
 
   /** With another limit on the calls under way. */
@@ -95,8 +95,8 @@ public final class LongCalls implements AutoCloseable {
       String role,
       boolean open,
       ToIntFunction<Exception> statusOf,
-      int mostCalls) {
-    this.turns = new Shares(mostCalls, "calls of " + role + " that a node takes at once");
+      int maxCalls) {
+    this.turns = new Shares(maxCalls, "calls of " + role + " that a node takes at once");
     this.system = system;
     this.secret = new RouteSecret(data, role);
     this.admits = RouteGuard.of(secret, open);

@@ -29,22 +29,24 @@ final class MemberAudit {
   }
 
   /** Takes the status of the answer to a valid request. A refusal gets no line. */
-  synchronized void answered(JsonNode wish, Origin origin, int status, long nanos) {
+  synchronized void answered(JsonNode request, Origin origin, int status, long nanos) {
     boolean inDoubt = status == StatusCodes.GATEWAY_TIMEOUT.intValue();
     if (status != StatusCodes.OK.intValue() && !inDoubt) {
       return;
     }
     Action action =
-        Action.valueOf("MEMBER_" + wish.path("change").asText().toUpperCase(Locale.ROOT));
-    String member = wish.path("member").asText();
+        Action.valueOf("MEMBER_" + request.path("change").asText().toUpperCase(Locale.ROOT));
+    String member = request.path("member").asText();
     byMember.values().removeIf(last -> nanos - last.nanos() > SAME_COMMAND.toNanos());
     Last last = byMember.put(member, new Last(action, origin, nanos));
     AuditEvent event = AuditEvent.of(action, origin).with("member", member);
-    if (wish.has("host")) {
+    if (request.has("host")) {
       event =
-          event.with("host", wish.path("host").asText()).with("port", wish.path("port").asInt());
+          event
+              .with("host", request.path("host").asText())
+              .with("port", request.path("port").asInt());
     }
-    if (wish.path("force").asBoolean()) {
+    if (request.path("force").asBoolean()) {
       event = event.with("force", true);
     }
     if (!REPEATED.contains(action)) {

@@ -59,7 +59,7 @@ final class PageRoutes {
   private static final Duration CONTENT_LIMIT = Duration.ofSeconds(40);
 
   /** Reads under way, also those that the browser no longer waits for. */
-  static final int MOST_READS = 256;
+  static final int MAX_READS = 256;
 
   private static final Pattern PATH =
       Pattern.compile("/page/(?:(?<panel>[a-z]+)/)?(?<name>[a-z]+)(?:\\.(?<type>js|css|svg))?");
@@ -87,7 +87,7 @@ final class PageRoutes {
   private final List<Panel> panels;
   private final List<Panel> onlyForUsers;
   private final boolean tls;
-  private final Shares reads = new Shares(MOST_READS, "requests of the page that may wait");
+  private final Shares reads = new Shares(MAX_READS, "requests of the page that may wait");
 
   /**
    * @param panels in the order of their tabs

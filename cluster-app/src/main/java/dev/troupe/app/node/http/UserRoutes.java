@@ -25,7 +25,7 @@ import java.util.TreeMap;
 record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
   static final String CHANGE = "/users/change";
 
-  private static final int MOST_BYTES = 2 << 20;
+  private static final int MAX_BYTES = 2 << 20;
   private static final String SILENT = " does not answer";
 
   NodeService.Route route() {
@@ -53,7 +53,7 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
   }
 
   private void change(Call call) throws IOException {
-    String json = new String(call.body().readNBytes(MOST_BYTES), UTF_8);
+    String json = new String(call.body().readNBytes(MAX_BYTES), UTF_8);
 
     ClusterUsers voter = atVoter();
     JsonNode all = call.await(node.status().thenCompose(others::all)).path("nodes");

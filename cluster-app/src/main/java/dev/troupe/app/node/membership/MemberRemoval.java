@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** Takes a node out of the cluster: first its services' data, then its votes. */
 public final class MemberRemoval {
   private static final Duration OTHERS_LIMIT = Duration.ofSeconds(7);
-  private static final Duration LEAST_LIMIT = Duration.ofMillis(300);
+  private static final Duration MIN_LIMIT = Duration.ofMillis(300);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
@@ -72,7 +72,7 @@ public final class MemberRemoval {
                     ? removeVotes(
                         member,
                         Duration.ofNanos(
-                            Math.max(deadline - System.nanoTime(), LEAST_LIMIT.toNanos())))
+                            Math.max(deadline - System.nanoTime(), MIN_LIMIT.toNanos())))
                     : CompletableFuture.completedFuture(notRemoved(member, last.get())))
         .thenCompose(reply -> after(reply, member, cluster, Step.of(now -> hasLeft(member, now))));
   }
@@ -87,10 +87,10 @@ public final class MemberRemoval {
 
   /** Takes a step for the other groups, once the store's has let the node go. */
   private <S> CompletionStage<GroupAdmin.Reply> after(
-      GroupAdmin.Reply ofStore, String member, Supplier<CompletionStage<S>> look, Step<S> step) {
+      GroupAdmin.Reply ofStore, String member, Supplier<CompletionStage<S>> check, Step<S> step) {
     String stillVotes =
         " has left the store's group, but still votes in another: let it run, and ask again";
-    return new Procedure<>(system, look, OTHERS_LIMIT)
+    return new Procedure<>(system, check, OTHERS_LIMIT)
         .attempt(ofStore instanceof GroupAdmin.Done ? List.of(step) : List.of())
         .thenApply(
             left ->

@@ -44,10 +44,12 @@ public final class UnfinishedChanges {
     NodeClock clock = NodeClock.system();
     return raft.followStatus(
         groups ->
-            changes.look(groups, clock.monotonicNanos()).forEach(ending -> carryOut(raft, ending)));
+            changes
+                .check(groups, clock.monotonicNanos())
+                .forEach(ending -> carryOut(raft, ending)));
   }
 
-  synchronized List<Ending> look(List<RaftStatus> groups, long nanos) {
+  synchronized List<Ending> check(List<RaftStatus> groups, long nanos) {
     lasting.look(nanos);
     List<Ending> endings = new ArrayList<>();
     for (RaftStatus own : groups) {

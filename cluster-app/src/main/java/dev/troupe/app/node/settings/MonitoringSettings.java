@@ -31,11 +31,11 @@ public record MonitoringSettings(HttpPortSettings http, int port) {
     int port = auto ? node.httpPort() + BEHIND_HTTP : in.port("monitoring.port");
     in.unused("monitoring.port", port, node.ports());
     String host = in.optionalText("monitoring.host").orElse(node.bindHost());
-    int most = in.integer("monitoring.max-connections", 1, 10_000);
+    int max = in.integer("monitoring.max-connections", 1, 10_000);
     Duration limit = in.duration("monitoring.time-limit", Duration.ofMillis(100));
     PortAccess access =
         PortAccess.plain("troupe.node.monitoring", AllowedAccounts.namesIn(config))
-            .with(host, networks.get(), most);
+            .with(host, networks.get(), max);
     return Optional.of(
         new MonitoringSettings(new HttpPortSettings(access, limit, limit, limit), port));
   }

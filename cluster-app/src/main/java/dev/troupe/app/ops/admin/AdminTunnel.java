@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * adds no login: the node asks the browser for one.
  */
 public final class AdminTunnel implements Closeable {
-  private static final int MOST_CONNECTIONS = 32;
+  private static final int MAX_CONNECTIONS = 32;
 
   /** Longer than a node keeps an idle connection. */
   private static final Duration SILENCE = Duration.ofSeconds(90);
@@ -31,7 +31,7 @@ public final class AdminTunnel implements Closeable {
   private final AllowedAccounts accounts;
   private final Consumer<String> warn;
   private final ServerSocket server;
-  private final Semaphore connections = new Semaphore(MOST_CONNECTIONS);
+  private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
   private volatile int current;
 
   /** Listens at the port, or at any free one for 0. */

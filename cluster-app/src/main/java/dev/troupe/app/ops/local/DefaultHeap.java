@@ -19,12 +19,12 @@ public record DefaultHeap(long voter, long worker) {
   static final String FILE = "default-heap";
 
   /** The roles' default settings need so much. */
-  private static final long LEAST_OF_VOTER = 512;
+  private static final long MIN_OF_VOTER = 512;
 
-  private static final long LEAST_OF_WORKER = 256;
+  private static final long MIN_OF_WORKER = 256;
 
   /** SerialGC pauses for seconds with more. */
-  private static final long MOST = 1024;
+  private static final long MAX = 1024;
 
   /** The processors that the roles' own megabytes allow for. */
   private static final int FEW_PROCESSORS = 8;
@@ -39,14 +39,14 @@ public record DefaultHeap(long voter, long worker) {
   }
 
   private static long share(long bytesForNode) {
-    return Math.min(MOST, (bytesForNode >> 20) / 4);
+    return Math.min(MAX, (bytesForNode >> 20) / 4);
   }
 
   /**
    * For {@code troupe node}. Its roles get at most half the memory, or the kernel might kill it.
    */
   public static long ofSingleNode(long bytesForNode, int processors, List<String> roles) {
-    long usual = Math.max(LEAST_OF_VOTER, share(bytesForNode));
+    long usual = Math.max(MIN_OF_VOTER, share(bytesForNode));
     return Math.max(usual, Math.min(withRoles(usual, processors, roles), (bytesForNode >> 20) / 2));
   }
 
@@ -58,9 +58,9 @@ public record DefaultHeap(long voter, long worker) {
     Path file = data.resolve(FILE);
     try {
       String noted = Files.exists(file) ? Files.readString(file).strip() : "";
-      long least = Math.max(LEAST_OF_VOTER, noted.matches("\\d{1,7}") ? Long.parseLong(noted) : 0);
-      long voter = share > least && note(file, share) ? share : least;
-      return new DefaultHeap(voter, Math.max(LEAST_OF_WORKER, share));
+      long min = Math.max(MIN_OF_VOTER, noted.matches("\\d{1,7}") ? Long.parseLong(noted) : 0);
+      long voter = share > min && note(file, share) ? share : min;
+      return new DefaultHeap(voter, Math.max(MIN_OF_WORKER, share));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -70,7 +70,7 @@ public record DefaultHeap(long voter, long worker) {
   public static long withRoles(long usual, int processors, List<String> roles) {
     long more = ServiceSpecs.of(roles).mapToLong(ServiceSpec::heapMegabytes).sum();
     long forTasks = OF_A_PROCESSOR * Math.max(0, processors - FEW_PROCESSORS);
-    return more == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + more + forTasks);
+    return more == 0 ? usual : Math.max(usual, MIN_OF_VOTER + more + forTasks);
   }
 
   /** A full disk ends no start: the heap then grows at a later one. */

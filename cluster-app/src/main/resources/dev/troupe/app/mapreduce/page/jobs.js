@@ -11,7 +11,7 @@ await styles('/page/jobs/jobs.css');
 
 const LIVE = 500;
 const ENDED = 10000;
-const MOST_UNUSUAL = 20;
+const MAX_UNUSUAL = 20;
 const MAX_LISTED_INPUTS = 3;
 const MAX_LISTED_STEPS = 10;
 const TONES = { mapping: 'busy', reducing: 'busy', done: 'good', failed: 'bad' };
@@ -85,9 +85,9 @@ function attempts(job, history) {
   return [
     section('Attempts', timeline(job, history)),
     unusual.length > 0 && section('Faults, re-runs and backup tasks',
-      attemptTable(job, unusual.slice(-MOST_UNUSUAL), history.now, 'Task',
+      attemptTable(job, unusual.slice(-MAX_UNUSUAL), history.now, 'Task',
         it => link('jobs', { job: job.job, task: it.task }, it.task)),
-      unusual.length > MOST_UNUSUAL && note(`The latest ${MOST_UNUSUAL} of ${number(unusual.length)}.`)),
+      unusual.length > MAX_UNUSUAL && note(`The latest ${MAX_UNUSUAL} of ${number(unusual.length)}.`)),
   ];
 }
 

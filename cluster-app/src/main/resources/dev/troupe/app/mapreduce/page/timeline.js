@@ -3,9 +3,9 @@
 import { h, address, badge, duration, name, note, number, percent, table } from '../view.js';
 
 /** Rows of bars. Further workers are left out, those without a fault first. */
-const MOST_TRACKS = 64;
-const MOST_TALL_TRACKS = 24;
-const MOST_TICKS = 7;
+const MAX_TRACKS = 64;
+const MAX_TALL_TRACKS = 24;
+const MAX_TICKS = 7;
 
 const OUTCOMES = {
   running: ['running', 'busy'],
@@ -67,7 +67,7 @@ function fitting(all) {
   const kept = new Set();
   let tracks = 0;
   for (const worker of all.toSorted((a, b) => b.unusual - a.unusual)) {
-    if (tracks >= MOST_TRACKS) break;
+    if (tracks >= MAX_TRACKS) break;
     kept.add(worker);
     tracks += worker.tracks.length;
   }
@@ -77,7 +77,7 @@ function fitting(all) {
 /** Round times between two, in milliseconds. */
 function ticks(from, to) {
   const seconds = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600];
-  const least = (to - from) / MOST_TICKS / 1000;
+  const least = (to - from) / MAX_TICKS / 1000;
   const step = 1000 * (seconds.find(it => it >= least) ?? 3600 * Math.ceil(least / 3600));
   const all = [];
   for (let at = Math.ceil(from / step) * step; at < to; at += step) all.push(at);
@@ -112,7 +112,7 @@ export function timeline(job, { attempts, takeovers, cut, now }) {
 
   return [
     h('div', { class: 'card' },
-      h('div', { class: `timeline ${tracks > MOST_TALL_TRACKS ? 'dense' : ''}` },
+      h('div', { class: `timeline ${tracks > MAX_TALL_TRACKS ? 'dense' : ''}` },
         h('div', { class: 'axis' },
           ticks(start - accepted, end - accepted).map(at =>
             h('div', { class: 'tick', style: { left: place(accepted + at) } },

@@ -177,11 +177,11 @@ class JarCacheTest {
     Files.setLastModifiedTime(entries().get(0), FileTime.fromMillis(0));
     Path draft = Files.setLastModifiedTime(write("cache/1.part", ""), FileTime.fromMillis(1_000));
     assertThat(cache.find("used")).isPresent();
-    for (int i = 1; i < JarCache.MOST_ENTRIES; i++) {
+    for (int i = 1; i < JarCache.MAX_ENTRIES; i++) {
       cache.keep("key " + i, List.of(), JAR);
     }
-    cache.keep("large", List.of(), new byte[JarCache.MOST_BYTES_OF_ENTRY]);
-    assertThat(entries()).hasSize(JarCache.MOST_ENTRIES).doesNotContain(draft);
+    cache.keep("large", List.of(), new byte[JarCache.MAX_BYTES_OF_ENTRY]);
+    assertThat(entries()).hasSize(JarCache.MAX_ENTRIES).doesNotContain(draft);
     assertThat(cache.find("used")).isPresent();
     assertThat(cache.find("large")).isEmpty();
   }

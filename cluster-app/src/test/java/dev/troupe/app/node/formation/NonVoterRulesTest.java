@@ -51,10 +51,10 @@ class NonVoterRulesTest {
     return new Admission.Known(Set.of(members), Set.of("n1", "n2"), floor);
   }
 
-  private List<Step> run(int seconds, LongFunction<List<Step>> look) {
+  private List<Step> run(int seconds, LongFunction<List<Step>> check) {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      steps.addAll(look.apply(Duration.ofSeconds(++second).toNanos()));
+      steps.addAll(check.apply(Duration.ofSeconds(++second).toNanos()));
     }
     return steps;
   }
@@ -65,7 +65,7 @@ class NonVoterRulesTest {
         seconds,
         nanos ->
             node
-                .look(new NonVoterFormation.View(nanos, cluster, List.of(replies), Set.of()))
+                .check(new NonVoterFormation.View(nanos, cluster, List.of(replies), Set.of()))
                 .stream()
                 .toList());
   }
@@ -169,15 +169,15 @@ class NonVoterRulesTest {
             Map.of("n2", new Beacon(N2, 0, new TreeSet<>(members.keySet()), Optional.empty())));
     List<JoinRequest> requests = List.of(request(W1, "w1", "n2"), request(W2, "w2"));
     Formation leader = new Formation();
-    LongFunction<List<Step>> look =
+    LongFunction<List<Step>> check =
         nanos ->
             leader.look(
                 new Sight(
                     nanos, N1, 1, members, true, heard, set("n2"), Set.of(), Set.of(), Set.of(),
                     requests));
 
-    assertThat(run(16, look)).map(step -> ((Down) step).member()).containsExactly(W1);
+    assertThat(run(16, check)).map(step -> ((Down) step).member()).containsExactly(W1);
     members.put(W1, new Standing(Stage.GOING, true));
-    assertThat(run(10, look)).isEmpty();
+    assertThat(run(10, check)).isEmpty();
   }
 }

@@ -138,7 +138,7 @@ class PageRoutesTest {
 
   @Test
   void readsThatWaitAreBoundedUntilTheyEnd() {
-    for (int i = 0; i < PageRoutes.MOST_READS; i++) {
+    for (int i = 0; i < PageRoutes.MAX_READS; i++) {
       assertThat(page.answer(get("/page/cluster/late"))).isNotNull();
     }
     assertThat(body(get("/page/cluster/echo?a=b"), 503)).contains("too many");

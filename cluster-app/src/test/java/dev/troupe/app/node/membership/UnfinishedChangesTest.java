@@ -36,7 +36,7 @@ class UnfinishedChangesTest {
             Optional.of(new RaftStatus.Leading(0, 0, 0, new TreeMap<>(Map.of("n4", follower)))));
     List<Ending> last = List.of();
     for (long i = 0; i < seconds; i++) {
-      last = changes.look(List.of(leader), Duration.ofSeconds(++second).toNanos());
+      last = changes.check(List.of(leader), Duration.ofSeconds(++second).toNanos());
     }
     return last;
   }

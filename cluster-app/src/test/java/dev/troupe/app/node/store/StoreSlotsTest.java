@@ -62,7 +62,7 @@ class StoreSlotsTest {
     return status;
   }
 
-  private void look(String name) {
+  private void check(String name) {
     StoreSlots node = nodes.get(name);
     node.update(voters, Map.copyOf(alive))
         .forEach(question -> node.heard(question, Optional.of(status(question.name()))));
@@ -70,7 +70,7 @@ class StoreSlotsTest {
 
   /** Two rounds must be enough; returns the map that all have. */
   private List<String> settle() {
-    IntStream.range(0, 2).forEach(round -> nodes.keySet().forEach(this::look));
+    IntStream.range(0, 2).forEach(round -> nodes.keySet().forEach(this::check));
     for (String name : nodes.keySet()) {
       assertThat(nodes.get(name).division().agreed()).isTrue();
       assertThat(nodes.get(name).update(voters, Map.copyOf(alive))).isEmpty();
@@ -91,7 +91,7 @@ class StoreSlotsTest {
     assertThat(settle()).containsExactly("21 at 1", "42 at 2", "63 at 3");
 
     kill("n2");
-    look("n1");
+    check("n1");
     assertThat(nodes.get("n1").division().agreed()).as("n3 has not noticed yet").isFalse();
     assertThat(settle()).containsExactly("21 at 1", "31 at 3", "42 at 1", "63 at 3");
     assertThat(nodes.get("n1").division().failed()).containsExactly(new Node("n2", "host", 2));
@@ -108,7 +108,7 @@ class StoreSlotsTest {
     kill("n2");
     startOld("n2");
     stopped.add("n2");
-    IntStream.range(0, 2).forEach(round -> nodes.keySet().forEach(this::look));
+    IntStream.range(0, 2).forEach(round -> nodes.keySet().forEach(this::check));
     assertThat(nodes.values()).allMatch(node -> node.division().agreed());
     assertThat(map("n1")).containsExactly("21 at 1", "31 at 3", "42 at 1", "63 at 3");
     assertThat(nodes.get("n1").division().failed()).extracting(Node::name).containsExactly("n2");

@@ -25,7 +25,7 @@ record BudgetRules(BudgetSettings settings, List<Usage> all) {
     return Math.max(own.keptFree() / 4, forJournal(1));
   }
 
-  /** The journal takes its room a whole write-ahead file at a time. */
+  /** The journal takes its space a whole write-ahead file at a time. */
   private long forJournal(int segments) {
     return of(Priority.JOURNAL).findAny().isEmpty()
         ? 0
@@ -48,7 +48,7 @@ record BudgetRules(BudgetSettings settings, List<Usage> all) {
     return alone ? 0 : share;
   }
 
-  /** The lowest kept-free counts: a higher one is meant to leave room to others. */
+  /** The lowest kept-free counts: a higher one is meant to leave space to others. */
   private long scratchFloor() {
     long keptFree = of(Priority.DATA).mapToLong(Usage::keptFree).min().orElse(settings.keptFree());
     long ofData = dataFloor(keptFree);

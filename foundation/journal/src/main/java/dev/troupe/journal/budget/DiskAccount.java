@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** One system's room in one folder. Any thread may call; only the methods that say so block. */
+/** One system's space in one folder. Any thread may call; only the methods that say so block. */
 public final class DiskAccount {
   private static final int WORTH_NAMING = 1 << 20;
 
@@ -20,8 +20,8 @@ public final class DiskAccount {
   private final LongSupplier counter;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Usage usage;
-  private volatile long least = 1;
-  private volatile int leastFiles = 1;
+  private volatile long min = 1;
+  private volatile int minFiles = 1;
   private volatile long reusable;
   private volatile Supplier<Optional<String>> others = Optional::empty;
 
@@ -45,23 +45,23 @@ public final class DiskAccount {
 
   /** The bytes by which it may grow, as last measured; negative if it lacks bytes or inodes. */
   public long room() {
-    return lacksInodes() ? Math.min(-1, roomInBytes()) : roomInBytes();
+    return lacksInodes() ? Math.min(-1, spaceInBytes()) : spaceInBytes();
   }
 
-  /** The room for the files that it has already, which need no inode. */
-  public long roomInBytes() {
+  /** The space for the files that it has already, which need no inode. */
+  public long spaceInBytes() {
     return Math.min(belowCap(), aboveFloor()) + reusable;
   }
 
   /** The files that it may still make, as last measured; empty if inodes are not counted. */
-  public OptionalLong roomInInodes() {
+  public OptionalLong spaceInInodes() {
     return inodes()
         .map(now -> OptionalLong.of(now.free() - inodeFloor(now)))
         .orElse(OptionalLong.empty());
   }
 
   public boolean lacksInodes() {
-    return roomInInodes().orElse(Long.MAX_VALUE) < leastFiles;
+    return spaceInInodes().orElse(Long.MAX_VALUE) < minFiles;
   }
 
   private Optional<Inodes> inodes() {
@@ -69,12 +69,12 @@ public final class DiskAccount {
   }
 
   private long inodeFloor(Inodes inodes) {
-    return InodeRules.floor(usage.priority(), leastFiles > 1, inodes);
+    return InodeRules.floor(usage.priority(), minFiles > 1, inodes);
   }
 
   /** Whether it cannot grow. */
   public boolean isShort() {
-    return room() < least;
+    return room() < min;
   }
 
   /** Says that the disks of other nodes may stop the system's growth too. */
@@ -86,14 +86,14 @@ public final class DiskAccount {
     return others.get();
   }
 
-  /** Says that less room than this is of no use to the system. */
+  /** Says that less space than this is of no use to the system. */
   public void growsBy(long bytes) {
-    least = bytes;
+    min = bytes;
   }
 
   /** Says that each of its items takes several files. */
   public void growsByFiles(int files) {
-    leastFiles = files;
+    minFiles = files;
   }
 
   /** Says how many bytes within its files are free for new data. */
@@ -122,25 +122,25 @@ public final class DiskAccount {
     return measure();
   }
 
-  /** The room for deletions and compactions, which no cap limits. */
-  public long roomToShrink() {
+  /** The space for deletions and compactions, which no cap limits. */
+  public long spaceToShrink() {
     if (inodes().filter(now -> now.free() < InodeRules.lastFloor(now)).isPresent()) {
       return -1;
     }
     return space == null ? BudgetSettings.UNLIMITED : space.free() - rules().lastFloor(usage);
   }
 
-  /** The room that the operator's cap leaves to the system, in all its folders. */
+  /** The space that the operator's cap leaves to the system, in all its folders. */
   public long belowCap() {
     return budget.settings().cap(system()) - budget.usedBy(system());
   }
 
-  /** The room that the file system leaves to it. */
+  /** The space that the file system leaves to it. */
   public long aboveFloor() {
     return space == null ? BudgetSettings.UNLIMITED : space.free() - rules().floor(usage);
   }
 
-  /** Names the limit of its room, and who uses the disk. */
+  /** Names the limit of its space, and who uses the disk. */
   public String limit() {
     Optional<Inodes> inodes = inodes();
     if (inodes.isPresent() && lacksInodes()) {
@@ -152,9 +152,7 @@ public final class DiskAccount {
               system(),
               inodeFloor(inodes.get()));
     }
-    return least > WORTH_NAMING
-        ? cause() + "; it grows by " + Sizes.of(least) + " at a time"
-        : cause();
+    return min > WORTH_NAMING ? cause() + "; it grows by " + Sizes.of(min) + " at a time" : cause();
   }
 
   private String cause() {
@@ -183,10 +181,10 @@ public final class DiskAccount {
     requireWithin(recount(), bytes);
   }
 
-  /** As {@link #require}, for bytes that save data, and so may take the {@link #roomToShrink}. */
+  /** As {@link #require}, for bytes that save data, and so may take the {@link #spaceToShrink}. */
   public void requireForSaving(long bytes) throws IOException {
     measure();
-    requireWithin(roomToShrink(), bytes);
+    requireWithin(spaceToShrink(), bytes);
   }
 
   private void requireWithin(long room, long bytes) throws IOException {

@@ -91,7 +91,7 @@ public final class DiskBudget implements Extension {
     return open(system, Priority.DATA, keptFree, folder, bytes);
   }
 
-  /** Opens an account whose owner deletes files while its room is negative. */
+  /** Opens an account whose owner deletes files while its space is negative. */
   public DiskAccount forScratch(String system, Path folder) {
     return forScratch(system, folder, () -> FolderSize.of(folder));
   }
@@ -120,7 +120,7 @@ public final class DiskBudget implements Extension {
     }
   }
 
-  /** Comes again before a writer of 1 GiB a second could use up the room. */
+  /** Comes again before a writer of 1 GiB a second could use up the space. */
   private void recount(DiskAccount account) {
     long began = System.nanoTime();
     long room = 0;

@@ -4,10 +4,10 @@ package dev.troupe.journal.budget;
 final class InodeRules {
 
   /** The files that the journals and stores of a few nodes make when they start. */
-  private static final long LEAST_STEP = 32;
+  private static final long MIN_STEP = 32;
 
   /** The files that the tasks of jobs can make between two measurements. */
-  private static final long MOST_STEP = 4_096;
+  private static final long MAX_STEP = 4_096;
 
   private InodeRules() {}
 
@@ -33,6 +33,6 @@ final class InodeRules {
   }
 
   private static long step(Inodes inodes) {
-    return Math.max(LEAST_STEP, Math.min(MOST_STEP, inodes.total() / 128));
+    return Math.max(MIN_STEP, Math.min(MAX_STEP, inodes.total() / 128));
   }
 }

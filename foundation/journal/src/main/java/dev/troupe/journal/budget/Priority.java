@@ -1,6 +1,6 @@
 package dev.troupe.journal.budget;
 
-/** The order in which writers get the last room of a file system. */
+/** The order in which writers get the last space of a file system. */
 enum Priority {
   JOURNAL,
   /** State in the heap, which a Raft log and its snapshots make durable. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record Space(Object device, long total, long free, Optional<Inodes> inodes) {
 
-  /** A folder that is not made yet lies where its parent does. A failing disk has no room. */
+  /** A folder that is not made yet lies where its parent does. A failing disk has no space. */
   static Space of(Disk disk, Path folder) {
     Path there = folder;
     while (there.getParent() != null && !Files.exists(there)) {

@@ -19,7 +19,7 @@ public final class ChunkedBody {
     OVER
   }
 
-  private static final int MOST_LINE = 300;
+  private static final int MAX_LINE = 300;
   private static final Pattern SIZE_LINE = Pattern.compile("0*(\\p{XDigit}{1,15})[ \t]*(;.*)?\r\n");
   private static final String CRLF = "\r\n";
 
@@ -55,7 +55,7 @@ public final class ChunkedBody {
       } else {
         char next = (char) (bytes.apply(at++) & 0xff);
         line.append(next);
-        if (next == '\n' || line.length() > MOST_LINE) {
+        if (next == '\n' || line.length() > MAX_LINE) {
           end = endLine();
         }
       }

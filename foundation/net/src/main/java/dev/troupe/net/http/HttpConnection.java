@@ -47,7 +47,7 @@ import org.apache.pekko.util.ByteString;
  * not offer: {@link RequestLines}, a limit for headers that trickle in, and a count of connections
  * that includes those whose last answer is still being sent.
  *
- * <p>On a crowded port, those who do nothing must leave room for others. There a connection ends
+ * <p>On a crowded port, those who do nothing must leave space for others. There a connection ends
  * with its answer, and soon if none of its requests has been let in.
  */
 public final class HttpConnection {
@@ -208,14 +208,14 @@ public final class HttpConnection {
   }
 
   private synchronized void awaitAdmission(Duration wait) {
-    Runnable makeRoom =
+    Runnable makeSpace =
         () -> {
           if (crowded.getAsBoolean()) {
             drop();
           }
         };
     untilAdmitted =
-        system.scheduler().scheduleWithFixedDelay(wait, wait, makeRoom, system.executionContext());
+        system.scheduler().scheduleWithFixedDelay(wait, wait, makeSpace, system.executionContext());
   }
 
   public InetAddress client() {
@@ -223,10 +223,10 @@ public final class HttpConnection {
   }
 
   /**
-   * Lets a request in, once its user's share of the port has room for this connection.
+   * Lets a request in, once its user's share of the port has space for this connection.
    *
    * @param mayContinue is asked whenever the list of users changes
-   * @param busy makes the failure of a request that gets no room
+   * @param busy makes the failure of a request that gets no space
    */
   public CompletionStage<Void> admit(
       Optional<Login> user, BooleanSupplier mayContinue, Function<String, RuntimeException> busy) {

@@ -19,7 +19,7 @@ import org.apache.pekko.pattern.Patterns;
  */
 final class HttpShares {
   private static final Duration STANDSTILL = Duration.ofSeconds(2);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+  private static final Duration CHECK_AGAIN = Duration.ofMillis(50);
 
   private final Map<String, Long> lastMoveNanos = new ConcurrentHashMap<>();
   private final ActorSystem<?> system;
@@ -48,7 +48,7 @@ final class HttpShares {
     if (refusal.isEmpty()) {
       user.ifPresent(it -> lastMoveNanos.put(it.name(), now));
     } else if (now - sinceNanos < longestWait.toNanos() && isMoving(user, now)) {
-      return Patterns.after(LOOK_AGAIN, system, () -> take(place, user, sinceNanos));
+      return Patterns.after(CHECK_AGAIN, system, () -> take(place, user, sinceNanos));
     }
     return CompletableFuture.completedFuture(refusal);
   }

@@ -32,7 +32,7 @@ final class RequestLines {
   }
 
   /** Pekko refuses a shorter header already. */
-  private static final int MOST_KEPT = 64 << 10;
+  private static final int MAX_KEPT = 64 << 10;
 
   private static final List<String> COPIED =
       List.of(
@@ -121,7 +121,7 @@ final class RequestLines {
         line.insert(0, "Raw-" + line);
       }
       endHeader(text);
-    } else if (line.length() > MOST_KEPT) {
+    } else if (line.length() > MAX_KEPT) {
       state = State.UNKNOWN;
     } else {
       return count;

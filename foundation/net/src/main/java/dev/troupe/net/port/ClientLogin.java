@@ -63,13 +63,13 @@ public final class ClientLogin {
           client
               .eventLoop()
               .scheduleWithFixedDelay(
-                  this::makeRoom, LOGIN_SECONDS, LOGIN_SECONDS, TimeUnit.SECONDS);
+                  this::makeSpace, LOGIN_SECONDS, LOGIN_SECONDS, TimeUnit.SECONDS);
       var unusedToo = client.closeFuture().addListener(closed -> watch.cancel(false));
     }
   }
 
   /** Connections that never log in belong to no share, and could fill the reserve. */
-  private void makeRoom() {
+  private void makeSpace() {
     if (limit.isCrowded() && !mayRead()) {
       disconnect();
     }

@@ -9,15 +9,15 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionLimit {
   private final Complaints complaints = new Complaints();
   private final String setting;
-  private final int most;
+  private final int max;
   private final Semaphore free;
   private final Shares shares;
 
-  public ConnectionLimit(String setting, int most) {
+  public ConnectionLimit(String setting, int max) {
     this.setting = setting;
-    this.most = most;
-    this.free = new Semaphore(most);
-    this.shares = new Shares(most, "connections (" + setting + ")");
+    this.max = max;
+    this.free = new Semaphore(max);
+    this.shares = new Shares(max, "connections (" + setting + ")");
   }
 
   /** Counts the connections that have logged in, by their users. */
@@ -27,15 +27,14 @@ public final class ConnectionLimit {
 
   /** Whether more than half are open. */
   public boolean isCrowded() {
-    return open() > most / 2;
+    return open() > max / 2;
   }
 
   /** Counts a new connection, or returns false if the port is full. */
   public boolean enter() {
     boolean entered = free.tryAcquire();
-    if (open() == most && complaints.may("full")) {
-      LoggerFactory.getLogger(ConnectionLimit.class)
-          .warn("a port is full: {} is {}", setting, most);
+    if (open() == max && complaints.may("full")) {
+      LoggerFactory.getLogger(ConnectionLimit.class).warn("a port is full: {} is {}", setting, max);
     }
     return entered;
   }
@@ -45,6 +44,6 @@ public final class ConnectionLimit {
   }
 
   public int open() {
-    return most - free.availablePermits();
+    return max - free.availablePermits();
   }
 }

@@ -10,7 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Complaints {
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
-  private static final int MOST = 10;
+  private static final int MAX = 10;
 
   private final Set<String> said = new HashSet<>();
   private long began = System.nanoTime();
@@ -22,6 +22,6 @@ public final class Complaints {
       said.clear();
       began = now;
     }
-    return said.size() < MOST && said.add(complaint);
+    return said.size() < MAX && said.add(complaint);
   }
 }

@@ -17,7 +17,7 @@ import org.apache.pekko.pki.pem.PEMLoadingException;
  */
 final class PemFile {
   /** Far more than any bundle of authorities has. */
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private PemFile() {}
 
@@ -27,7 +27,7 @@ final class PemFile {
    * @throws IOException with the end of a sentence about the file
    */
   static List<DERData> read(Path file, String label) throws IOException {
-    if (Files.size(file) > MOST_BYTES) {
+    if (Files.size(file) > MAX_BYTES) {
       throw new IOException("is too large for a PEM file");
     }
     String text = Files.readString(file, StandardCharsets.ISO_8859_1);

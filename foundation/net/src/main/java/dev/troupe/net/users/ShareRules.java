@@ -12,7 +12,7 @@ public final class ShareRules {
   public static final String RESERVE = "troupe.clients.reserve-percent";
 
   /** A percentage of a small limit would not let one command work. */
-  private static final int LEAST_RESERVE = 8;
+  private static final int MIN_RESERVE = 8;
 
   /** One unit for the next user, and one for an administrator. */
   private static final int MIN_UNITS_KEPT = 2;
@@ -21,11 +21,10 @@ public final class ShareRules {
 
   /** The most that a user may hold while the others hold so much. */
   static long share(long limit, long others, int reservePercent) {
-    long least =
-        reservePercent == 0 ? 0 : Math.min(LEAST_RESERVE, Math.max(MIN_UNITS_KEPT, limit / 3));
-    long reserve = Math.max(least, (long) (limit * (double) reservePercent / 100));
+    long min = reservePercent == 0 ? 0 : Math.min(MIN_RESERVE, Math.max(MIN_UNITS_KEPT, limit / 3));
+    long reserve = Math.max(min, (long) (limit * (double) reservePercent / 100));
     long free = limit - others;
-    // The smallest limits have no room for an administrator's unit beside two users'.
+    // The smallest limits have no space for an administrator's unit beside two users'.
     return Math.max(free - reserve, limit <= MIN_UNITS_KEPT ? Math.min(1, free) : free / 2);
   }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ChunkedBodyTest {
 
-  private static final int MOST_AT_ONCE = 40;
+  private static final int MAX_AT_ONCE = 40;
 
   /** The data of the new chunks, then a bar and what follows them. */
   private static String decoded(String sent, Random random) {
@@ -18,7 +18,7 @@ class ChunkedBodyTest {
     lines.escaped(ByteString.fromString("PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"));
     StringBuilder out = new StringBuilder();
     for (ByteString left = ByteString.fromString(sent); !left.isEmpty(); ) {
-      int size = random.nextInt(MOST_AT_ONCE + 1);
+      int size = random.nextInt(MAX_AT_ONCE + 1);
       out.append(lines.escaped(left.take(size)).utf8String());
       left = left.drop(size);
     }
@@ -26,7 +26,7 @@ class ChunkedBodyTest {
     while (!out.isEmpty() && Character.digit(out.charAt(0), 16) > 0) {
       int begin = out.indexOf("\r\n") + 2;
       int end = begin + Integer.parseInt(out.substring(0, begin - 2), 16);
-      assertThat(end - begin).isLessThanOrEqualTo(MOST_AT_ONCE);
+      assertThat(end - begin).isLessThanOrEqualTo(MAX_AT_ONCE);
       assertThat(out.substring(end, end + 2)).isEqualTo("\r\n");
       data.append(out, begin, end);
       out.delete(0, end + 2);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Cuts, delays and losses on Troupe's own connections. They strike where a message arrives. */
 final class LaneFaults implements AutoCloseable {
   /** Stands for the sockets' buffers: a slow link loses what comes beyond so many messages. */
-  private static final int MOST_HELD = 10_000;
+  private static final int MAX_HELD = 10_000;
 
   private record Link(String from, String to) {}
 
@@ -20,7 +20,7 @@ final class LaneFaults implements AutoCloseable {
   private final Set<Link> cuts = ConcurrentHashMap.newKeySet();
   private final Map<Link, SlowLink> slow = new ConcurrentHashMap<>();
 
-  /** For one life of a node, with which the cuts of what it sends begin anew. */
+  /** For one incarnation of a node, with which the cuts of what it sends begin anew. */
   LinkConditions begin(RealNode node) {
     cuts.removeIf(link -> link.from().equals(node.name()));
     nodeOfSender.put(node.address().toString(), node.name());
@@ -71,7 +71,7 @@ final class LaneFaults implements AutoCloseable {
             1,
             0,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MOST_HELD),
+            new LinkedBlockingQueue<>(MAX_HELD),
             work -> {
               Thread daemon = new Thread(work, "slow lane");
               daemon.setDaemon(true);

@@ -17,8 +17,8 @@ public final class JournalStalls {
   public static final int SMALL_FLOOD = 128;
 
   private static final Duration EVERY = Duration.ofMillis(2_200);
-  private static final int LEAST_MILLIS = 200;
-  private static final int MOST_MILLIS = 900;
+  private static final int MIN_MILLIS = 200;
+  private static final int MAX_MILLIS = 900;
 
   private final Sim sim;
   private final List<String> nodes;
@@ -40,7 +40,7 @@ public final class JournalStalls {
         sim.events(
             "stalls",
             EVERY,
-            () -> strike(Duration.ofMillis(sim.random().nextInt(LEAST_MILLIS, MOST_MILLIS))));
+            () -> strike(Duration.ofMillis(sim.random().nextInt(MIN_MILLIS, MAX_MILLIS))));
     return this;
   }
 

@@ -53,12 +53,12 @@ public final class RoundTrips {
 
   /** Notes the most that a call takes. It gets its number, from 0, and runs until it is done. */
   public void count(String name, IntConsumer call) {
-    counted.put(name, most(call));
+    counted.put(name, max(call));
   }
 
   /** Likewise for a call that a node makes for the client of a port, whose own is added. */
   public void countAtPort(String name, IntConsumer call) {
-    counted.put(name, most(call) + 1);
+    counted.put(name, max(call) + 1);
   }
 
   /** Notes what one call takes, for those that are too large to repeat. */
@@ -66,14 +66,14 @@ public final class RoundTrips {
     counted.put(name, of(call));
   }
 
-  private double most(IntConsumer call) {
-    double most = 0;
+  private double max(IntConsumer call) {
+    double max = 0;
     for (int i = 0; i < CALLS; i++) {
       int number = i;
       double trips = of(() -> call.accept(number));
-      most = number < FIRST_CALLS ? 0 : Math.max(most, trips);
+      max = number < FIRST_CALLS ? 0 : Math.max(max, trips);
     }
-    return most;
+    return max;
   }
 
   private double of(Runnable call) {

@@ -21,7 +21,7 @@ public abstract class SimWorld implements AutoCloseable {
     sim = Sim.seeded(seed, settings);
   }
 
-  /** {@code atStart} runs in each life of the node. */
+  /** {@code atStart} runs in each incarnation of the node. */
   protected final void addNode(String name, BiConsumer<ActorContext<?>, SimNodeContext> atStart) {
     sim.node(
         name,

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * the run.
  */
 final class TaskThreads {
-  private static final long LOOK_MILLIS = 20;
+  private static final long CHECK_MILLIS = 20;
   private static final long UNWINDING_SECONDS = 30;
 
   private final Thread home = Thread.currentThread();
@@ -119,7 +119,7 @@ final class TaskThreads {
     try {
       do {
         try {
-          if (permit.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+          if (permit.tryAcquire(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
             return true;
           }
         } catch (InterruptedException e) {

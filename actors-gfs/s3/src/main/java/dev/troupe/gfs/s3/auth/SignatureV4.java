@@ -47,8 +47,8 @@ record SignatureV4(
 
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
   private static final String IN_QUERY = "X-Amz-Signature";
-  private static final Duration MOST_SKEW = Duration.ofMinutes(15);
-  private static final Duration MOST_LIFE = Duration.ofDays(7);
+  private static final Duration MAX_SKEW = Duration.ofMinutes(15);
+  private static final Duration MAX_INCARNATION = Duration.ofDays(7);
   private static final HexFormat HEX = HexFormat.of();
   private static final String HASH_OF_NOTHING = sha256("");
   private static final Pattern SPACES = Pattern.compile("\\s+");
@@ -78,7 +78,7 @@ record SignatureV4(
             name -> fields.getOrDefault(name, ""),
             payload,
             S3Error.AUTHORIZATION_HEADER_MALFORMED);
-    if (Duration.between(signature.time, now).abs().compareTo(MOST_SKEW) > 0) {
+    if (Duration.between(signature.time, now).abs().compareTo(MAX_SKEW) > 0) {
       throw S3Error.TIME_TOO_SKEWED.because("the request's time is too far from " + now);
     }
     return signature;
@@ -86,19 +86,20 @@ record SignatureV4(
 
   static SignatureV4 ofQuery(S3Request request, Instant now) {
     S3Error malformed = S3Error.AUTHORIZATION_QUERY_MALFORMED;
-    String life = request.text("X-Amz-Expires");
+    String incarnation = request.text("X-Amz-Expires");
     if (!request.text("X-Amz-Algorithm").equals(ALGORITHM)) {
       throw malformed.because("X-Amz-Algorithm must be " + ALGORITHM);
-    } else if (!life.matches("-?\\d{1,6}") || Long.parseLong(life) > MOST_LIFE.toSeconds()) {
+    } else if (!incarnation.matches("-?\\d{1,6}")
+        || Long.parseLong(incarnation) > MAX_INCARNATION.toSeconds()) {
       throw malformed.because(
-          "X-Amz-Expires must be a number of seconds up to " + MOST_LIFE.toSeconds());
+          "X-Amz-Expires must be a number of seconds up to " + MAX_INCARNATION.toSeconds());
     }
     String payload = request.header(Payload.SHA256_HEADER).orElse(Payload.UNSIGNED);
     SignatureV4 signature =
         read(request, name -> request.text("X-Amz-" + name), payload, malformed);
-    if (now.isAfter(signature.time.plusSeconds(Long.parseLong(life)))) {
+    if (now.isAfter(signature.time.plusSeconds(Long.parseLong(incarnation)))) {
       throw Signature.expired();
-    } else if (signature.time.isAfter(now.plus(MOST_SKEW))) {
+    } else if (signature.time.isAfter(now.plus(MAX_SKEW))) {
       throw S3Error.ACCESS_DENIED.because("Request is not valid yet");
     }
     return signature;

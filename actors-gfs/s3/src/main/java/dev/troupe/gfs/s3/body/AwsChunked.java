@@ -19,8 +19,8 @@ import org.apache.pekko.util.ByteStringBuilder;
  * has checked their signature, so nothing may be published before {@link #finish}.
  */
 final class AwsChunked {
-  private static final int MOST_LINE = 256;
-  private static final int MOST_TRAILER_LINES = 8;
+  private static final int MAX_LINE = 256;
+  private static final int MAX_TRAILER_LINES = 8;
   private static final String TRAILER_SIGNATURE = "x-amz-trailer-signature";
   private static final Pattern HEADER =
       Pattern.compile("(\\p{XDigit}{1,15})(?:;chunk-signature=(\\p{XDigit}{64}))?\r");
@@ -67,7 +67,7 @@ final class AwsChunked {
     if (next == '\n') {
       state = onLine(line.toString());
       line.setLength(0);
-    } else if (line.append(next).length() > MOST_LINE) {
+    } else if (line.append(next).length() > MAX_LINE) {
       throw broken("a line is too long");
     }
   }
@@ -107,7 +107,7 @@ final class AwsChunked {
   /** MinIO's clients put empty lines between the trailer's fields. */
   private State onTrailer(String text) {
     String[] field = text.split(":", 2);
-    if (++trailerLines > MOST_TRAILER_LINES || (field.length < 2 && !text.isEmpty())) {
+    if (++trailerLines > MAX_TRAILER_LINES || (field.length < 2 && !text.isEmpty())) {
       throw S3Error.MALFORMED_TRAILER.because("there is more than a trailer behind the last chunk");
     } else if (field.length == 2) {
       trailer.put(field[0].toLowerCase(Locale.ROOT), field[1].strip());

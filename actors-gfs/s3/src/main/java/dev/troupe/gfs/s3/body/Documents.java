@@ -15,7 +15,7 @@ import org.apache.pekko.util.ByteString;
 public final class Documents {
 
   /** Enough for 10,000 parts with their checksums. */
-  private static final int MOST_BYTES = 3 << 20;
+  private static final int MAX_BYTES = 3 << 20;
 
   private static final int SHARED_BYTES = 4 << 20;
 
@@ -42,8 +42,8 @@ public final class Documents {
 
   private void add(ByteArrayOutputStream held, ByteString bytes) {
     int size = held.size() + bytes.size();
-    if (size > MOST_BYTES) {
-      throw S3Error.MESSAGE_TOO_LONG.because("this body may have " + MOST_BYTES + " bytes");
+    if (size > MAX_BYTES) {
+      throw S3Error.MESSAGE_TOO_LONG.because("this body may have " + MAX_BYTES + " bytes");
     } else if (!shared.tryAcquire(share(size) - share(held.size()))) {
       throw S3Error.SLOW_DOWN.because("this node holds too many long requests; try again");
     }

@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 
 /** Decides which parts make an object, and which ETag and checksum it gets. */
 final class CompletionRules {
-  private static final long LEAST_PART = 5 << 20;
+  private static final long MIN_PART = 5 << 20;
   private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   /** A part as the client lists it. */
@@ -32,7 +32,7 @@ final class CompletionRules {
 
   static List<Listed> parse(ByteString body) {
     List<Listed> parts =
-        XmlElement.parse(body, "CompleteMultipartUpload").all("Part", S3Request.MOST_PARTS).stream()
+        XmlElement.parse(body, "CompleteMultipartUpload").all("Part", S3Request.MAX_PARTS).stream()
             .map(CompletionRules::listed)
             .toList();
     for (int at = 1; at < parts.size(); at++) {
@@ -52,7 +52,7 @@ final class CompletionRules {
     }
     String number = part.required("PartNumber").strip();
     return new Listed(
-        (int) S3Request.number("PartNumber", number, 1, S3Request.MOST_PARTS),
+        (int) S3Request.number("PartNumber", number, 1, S3Request.MAX_PARTS),
         Preconditions.unquoted(part.required("ETag")),
         checksums);
   }
@@ -62,7 +62,7 @@ final class CompletionRules {
         stored.stream().collect(Collectors.toMap(Upload::numberOf, part -> part));
     List<StoredObject> parts =
         listed.stream().map(it -> matching(it, byNumber.get(it.number))).toList();
-    if (parts.stream().limit(parts.size() - 1L).anyMatch(it -> it.file().length() < LEAST_PART)) {
+    if (parts.stream().limit(parts.size() - 1L).anyMatch(it -> it.file().length() < MIN_PART)) {
       throw S3Error.ENTITY_TOO_SMALL.because("each part but the last needs at least 5 MiB");
     }
     return parts;

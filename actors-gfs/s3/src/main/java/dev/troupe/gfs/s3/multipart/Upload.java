@@ -134,16 +134,16 @@ record Upload(
     return Integer.parseInt(part.key());
   }
 
-  CompletionStage<ObjectPage> parts(Storage storage, int after, int most) {
-    String last = part(Math.min(after, S3Request.MOST_PARTS)).key();
+  CompletionStage<ObjectPage> parts(Storage storage, int after, int max) {
+    String last = part(Math.min(after, S3Request.MAX_PARTS)).key();
     return storage
         .objects()
-        .list(new ListQuery(folder(), "", "", last, most, true))
+        .list(new ListQuery(folder(), "", "", last, max, true))
         .exceptionally(missing().insteadOf(S3Error.NO_SUCH_BUCKET));
   }
 
   CompletionStage<List<StoredObject>> allParts(Storage storage) {
-    return parts(storage, 0, S3Request.MOST_PARTS).thenApply(ObjectPage::objects);
+    return parts(storage, 0, S3Request.MAX_PARTS).thenApply(ObjectPage::objects);
   }
 
   CompletionStage<Done> abort(Storage storage) {

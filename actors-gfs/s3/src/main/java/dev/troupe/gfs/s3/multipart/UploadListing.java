@@ -34,7 +34,7 @@ public final class UploadListing {
   private final Call call;
   private final S3Request request;
   private final UnaryOperator<String> encoding;
-  private final int most;
+  private final int max;
   private final TreeSet<Entry> page =
       new TreeSet<>(Comparator.comparing(Entry::key, UTF8_ORDER).thenComparing(Entry::id));
   private boolean truncated;
@@ -43,7 +43,7 @@ public final class UploadListing {
     this.call = call;
     this.request = call.request();
     this.encoding = request.keyEncoding();
-    this.most = request.pageSize("max-uploads");
+    this.max = request.pageSize("max-uploads");
   }
 
   public CompletionStage<HttpResponse> answer() {
@@ -75,9 +75,9 @@ public final class UploadListing {
 
   private void add(Entry entry) {
     page.add(entry);
-    if (page.size() > most) {
+    if (page.size() > max) {
       page.pollLast();
-      truncated = most > 0;
+      truncated = max > 0;
     }
   }
 
@@ -90,7 +90,7 @@ public final class UploadListing {
             .addUnlessEmpty("Prefix", encoding.apply(request.text("prefix")))
             .addUnlessEmpty("Delimiter", encoding.apply(request.text("delimiter")))
             .addUnlessEmpty("EncodingType", request.text("encoding-type"))
-            .add("MaxUploads", most)
+            .add("MaxUploads", max)
             .add("IsTruncated", truncated);
     if (truncated) {
       xml.add("NextKeyMarker", encoding.apply(page.last().key))

@@ -111,14 +111,14 @@ public final class Uploads {
 
   private CompletionStage<HttpResponse> listParts(Upload upload) {
     int after = request.number("part-number-marker", 0, Integer.MAX_VALUE).orElse(0);
-    int most = request.pageSize("max-parts");
+    int max = request.pageSize("max-parts");
     XmlWriter xml =
         upload
             .describe(new XmlWriter("ListPartsResult"), request.keyEncoding())
             .add("Bucket", call.name().bucket())
             .add("PartNumberMarker", after)
-            .add("MaxParts", most);
-    return upload.parts(storage, after, most).thenApply(page -> withParts(xml, page));
+            .add("MaxParts", max);
+    return upload.parts(storage, after, max).thenApply(page -> withParts(xml, page));
   }
 
   private static HttpResponse withParts(XmlWriter xml, ObjectPage page) {

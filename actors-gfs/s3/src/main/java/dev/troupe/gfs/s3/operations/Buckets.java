@@ -24,7 +24,7 @@ import org.apache.pekko.util.ByteString;
 
 /** The operations on buckets, which are the folders at the top of GFS. */
 public final class Buckets {
-  private static final int MOST_LISTED = 10_000;
+  private static final int MAX_LISTED = 10_000;
 
   private final Call call;
   private final S3Request request;
@@ -35,13 +35,13 @@ public final class Buckets {
   }
 
   public CompletionStage<HttpResponse> list() {
-    int most = request.number("max-buckets", 1, MOST_LISTED).orElse(MOST_LISTED);
+    int max = request.number("max-buckets", 1, MAX_LISTED).orElse(MAX_LISTED);
     Source<FileStatus, ?> listed =
         call.storage()
             .onBehalfOf(Requester.NONE)
             .folders("/", request.text("continuation-token"))
             .filter(this::isListed);
-    return call.storage().run(listed.take(most + 1L), Sink.seq()).thenApply(all -> page(all, most));
+    return call.storage().run(listed.take(max + 1L), Sink.seq()).thenApply(all -> page(all, max));
   }
 
   private boolean isListed(FileStatus folder) {
@@ -51,18 +51,18 @@ public final class Buckets {
         && call.caller().maySee(folder.path());
   }
 
-  private HttpResponse page(List<FileStatus> found, int most) {
+  private HttpResponse page(List<FileStatus> found, int max) {
     XmlWriter xml =
         Metadata.addOwner(new XmlWriter("ListAllMyBucketsResult"), "Owner").open("Buckets");
-    for (FileStatus folder : found.subList(0, Math.min(most, found.size()))) {
+    for (FileStatus folder : found.subList(0, Math.min(max, found.size()))) {
       xml.open("Bucket")
           .add("Name", Storage.nameOf(folder))
           .add("CreationDate", Times.inXml(folder.modifiedMillis()))
           .end();
     }
     xml.end().addUnlessEmpty("Prefix", request.text("prefix"));
-    if (found.size() > most) {
-      xml.add("ContinuationToken", Storage.nameOf(found.get(most - 1)));
+    if (found.size() > max) {
+      xml.add("ContinuationToken", Storage.nameOf(found.get(max - 1)));
     }
     return xml.response();
   }

@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 
 /** DeleteObject and DeleteObjects. */
 public final class Deletions {
-  private static final int MOST_KEYS = 1000;
+  private static final int MAX_KEYS = 1000;
 
   /** So many share a write of the master's log. */
   private static final int AT_ONCE = 32;
@@ -49,7 +49,7 @@ public final class Deletions {
   private CompletionStage<HttpResponse> deleteListed(ByteString body) {
     XmlElement list = XmlElement.parse(body, "Delete");
     boolean quiet = Boolean.parseBoolean(list.optional("Quiet").orElse(""));
-    List<Deletion> all = list.all("Object", MOST_KEYS).stream().map(this::read).toList();
+    List<Deletion> all = list.all("Object", MAX_KEYS).stream().map(this::read).toList();
     Source<Outcome, ?> reported =
         Source.from(all)
             .mapAsync(AT_ONCE, this::delete)

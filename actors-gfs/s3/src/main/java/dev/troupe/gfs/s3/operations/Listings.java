@@ -21,13 +21,13 @@ public final class Listings {
   private final Call call;
   private final S3Request request;
   private final UnaryOperator<String> encoding;
-  private final int most;
+  private final int max;
 
   public Listings(Call call) {
     this.call = call;
     this.request = call.request();
     this.encoding = request.keyEncoding();
-    this.most = request.pageSize("max-keys");
+    this.max = request.pageSize("max-keys");
   }
 
   public CompletionStage<HttpResponse> byMarker() {
@@ -103,7 +103,7 @@ public final class Listings {
     String prefix = request.text("prefix");
     String delimiter = request.text("delimiter");
     return call.objects()
-        .list(new ListQuery(call.name().folder(), prefix, delimiter, after, most, false));
+        .list(new ListQuery(call.name().folder(), prefix, delimiter, after, max, false));
   }
 
   private String echo(String parameter) {
@@ -116,7 +116,7 @@ public final class Listings {
         .add("Prefix", echo("prefix"))
         .addUnlessEmpty("Delimiter", echo("delimiter"))
         .addUnlessEmpty("EncodingType", request.text("encoding-type"))
-        .add("MaxKeys", most)
+        .add("MaxKeys", max)
         .add("IsTruncated", page.next().isPresent());
   }
 

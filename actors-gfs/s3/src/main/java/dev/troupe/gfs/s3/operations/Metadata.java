@@ -44,12 +44,12 @@ public final class Metadata {
           "expires");
 
   private static final String USER = "x-amz-meta-";
-  private static final int MOST_USER_BYTES = 2048;
+  private static final int MAX_USER_BYTES = 2048;
   private static final int REPLACEMENT_CHARACTER = 0xFFFD;
   private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
-  /** Leaves room for what a completion adds, so that it is the upload's start that is refused. */
-  private static final int MOST_BYTES = ObjectMetadata.MOST_BYTES - 2048;
+  /** Leaves space for what a completion adds, so that it is the upload's start that is refused. */
+  private static final int MAX_BYTES = ObjectMetadata.MAX_BYTES - 2048;
 
   private Metadata() {}
 
@@ -59,7 +59,7 @@ public final class Metadata {
     if (!kept.keySet().stream().allMatch(TOKEN.asMatchPredicate())) {
       throw S3Error.INVALID_ARGUMENT.because("a name in the metadata is no header's name");
     }
-    requireAtMost(MOST_USER_BYTES, bytesOf(kept) - kept.size() * USER.length(), "user's metadata");
+    requireAtMost(MAX_USER_BYTES, bytesOf(kept) - kept.size() * USER.length(), "user's metadata");
     STANDARD.forEach(name -> request.header(name).ifPresent(value -> kept.put(name, value)));
     kept.remove(CONTENT_TYPE, DEFAULT_TYPE);
     kept.computeIfPresent("content-encoding", (name, value) -> withoutFraming(value));
@@ -67,7 +67,7 @@ public final class Metadata {
     if (kept.values().stream().anyMatch(value -> value.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
       throw S3Error.INVALID_ARGUMENT.because("a header of the object is neither ASCII nor UTF-8");
     }
-    requireAtMost(MOST_BYTES, bytesOf(kept), "object's headers");
+    requireAtMost(MAX_BYTES, bytesOf(kept), "object's headers");
     return kept;
   }
 
@@ -77,9 +77,9 @@ public final class Metadata {
         .sum();
   }
 
-  private static void requireAtMost(int most, int bytes, String what) {
-    if (bytes > most) {
-      throw S3Error.METADATA_TOO_LARGE.because("the " + what + " may have " + most + " bytes");
+  private static void requireAtMost(int max, int bytes, String what) {
+    if (bytes > max) {
+      throw S3Error.METADATA_TOO_LARGE.because("the " + what + " may have " + max + " bytes");
     }
   }
 

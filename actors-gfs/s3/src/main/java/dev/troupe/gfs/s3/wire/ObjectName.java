@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param key empty in a request for the bucket
  */
 public record ObjectName(String bucket, String key) {
-  private static final int MOST_KEY_BYTES = 1024;
+  private static final int MAX_KEY_BYTES = 1024;
   private static final Pattern BUCKET = Pattern.compile("\\w[\\w.-]{0,254}");
   private static final Pattern NEW_BUCKET =
       Pattern.compile("(?!(\\d+\\.){3}\\d+$)(?!.*(\\.[.-]|-\\.))[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
@@ -56,8 +56,8 @@ public record ObjectName(String bucket, String key) {
 
   /** Refuses a key that no new object may have. */
   public void requireStorable() {
-    if (key.getBytes(UTF_8).length > MOST_KEY_BYTES) {
-      throw S3Error.KEY_TOO_LONG.because("a key has at most " + MOST_KEY_BYTES + " bytes");
+    if (key.getBytes(UTF_8).length > MAX_KEY_BYTES) {
+      throw S3Error.KEY_TOO_LONG.because("a key has at most " + MAX_KEY_BYTES + " bytes");
     } else if (key.indexOf(0xFFFE) >= 0 || key.indexOf(0xFFFF) >= 0) {
       throw S3Error.INVALID_ARGUMENT.because("the key has a character that XML cannot carry");
     }

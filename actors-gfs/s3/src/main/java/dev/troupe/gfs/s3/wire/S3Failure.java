@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class S3Failure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(S3Failure.class);
-  private static final int MOST_SHOWN = 1000;
+  private static final int MAX_SHOWN = 1000;
 
   private final S3Error error;
 
@@ -26,7 +26,7 @@ public final class S3Failure extends RuntimeException {
   S3Failure(S3Error error, String message) {
     super(
         message
-            .substring(0, Math.min(message.length(), MOST_SHOWN))
+            .substring(0, Math.min(message.length(), MAX_SHOWN))
             .replaceAll("[\\p{Cc}\\x{FFFE}\\x{FFFF}]", "?"),
         null,
         false,

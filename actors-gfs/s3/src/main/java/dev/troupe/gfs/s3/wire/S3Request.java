@@ -27,7 +27,7 @@ public record S3Request(
   /** Begins the names of S3's own headers. */
   public static final String AMZ = "x-amz-";
 
-  public static final int MOST_PARTS = 10_000;
+  public static final int MAX_PARTS = 10_000;
 
   private static final String RAW = "raw-";
   private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
@@ -110,22 +110,22 @@ public record S3Request(
     return query.getOrDefault(name, "");
   }
 
-  public Optional<Integer> number(String name, int least, int most) {
-    return parameter(name).map(text -> (int) number(name, text, least, most));
+  public Optional<Integer> number(String name, int min, int max) {
+    return parameter(name).map(text -> (int) number(name, text, min, max));
   }
 
   /** Reads a number of a parameter, a header or an element. */
-  public static long number(String name, String text, long least, long most) {
+  public static long number(String name, String text, long min, long max) {
     long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
-    if (number < least || number > most) {
+    if (number < min || number > max) {
       throw S3Error.INVALID_ARGUMENT.because(
-          "%s must be a number from %s to %s, not %s".formatted(name, least, most, text));
+          "%s must be a number from %s to %s, not %s".formatted(name, min, max, text));
     }
     return number;
   }
 
   public Optional<Integer> partNumber() {
-    return number("partNumber", 1, MOST_PARTS);
+    return number("partNumber", 1, MAX_PARTS);
   }
 
   /** HTTP would take a body without framing for an empty one. */

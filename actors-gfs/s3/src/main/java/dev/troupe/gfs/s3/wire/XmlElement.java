@@ -17,10 +17,10 @@ import org.apache.pekko.util.ByteString;
 
 /** An element of a request's XML, without attributes and namespace. */
 public record XmlElement(String name, String text, List<XmlElement> children) {
-  private static final int MOST_DEPTH = 4;
+  private static final int MAX_DEPTH = 4;
 
   /** Enough for 10,000 parts. */
-  private static final int MOST_ELEMENTS = 60_000;
+  private static final int MAX_ELEMENTS = 60_000;
 
   /** Refuses a DTD, and so all entities but XML's own. */
   public static XmlElement parse(ByteString document, String root) {
@@ -53,7 +53,7 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
 
   private static XmlElement read(XMLStreamReader in, int depth, AtomicInteger count)
       throws XMLStreamException {
-    if (depth > MOST_DEPTH || count.incrementAndGet() > MOST_ELEMENTS) {
+    if (depth > MAX_DEPTH || count.incrementAndGet() > MAX_ELEMENTS) {
       throw malformed("it has too many elements");
     }
     String name = in.getLocalName();
@@ -70,10 +70,10 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
   }
 
   /** The children of a name, of which there must be at least one. */
-  public List<XmlElement> all(String child, int most) {
+  public List<XmlElement> all(String child, int max) {
     List<XmlElement> found = named(child).toList();
-    if (found.isEmpty() || found.size() > most) {
-      throw malformed("%s takes 1 to %s of %s".formatted(name, most, child));
+    if (found.isEmpty() || found.size() > max) {
+      throw malformed("%s takes 1 to %s of %s".formatted(name, max, child));
     }
     return found;
   }

@@ -145,8 +145,8 @@ final class DriverLink {
   /** These answers are made in the node's heap, and a longer one would not fit into a message. */
   private static void limitAnswer(Method method, Object[] arguments) {
     if (method.getName().equals("head") && arguments[1] instanceof Integer bytes) {
-      arguments[1] = Math.min(bytes, Frames.MOST + 1);
-    } else if (method.getName().equals("read") && ((Split) arguments[0]).length() > Frames.MOST) {
+      arguments[1] = Math.min(bytes, Frames.MAX + 1);
+    } else if (method.getName().equals("read") && ((Split) arguments[0]).length() > Frames.MAX) {
       throw new IllegalArgumentException("the chain reads more than 64 MiB at once");
     }
   }

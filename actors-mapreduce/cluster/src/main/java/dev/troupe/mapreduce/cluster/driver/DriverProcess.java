@@ -44,7 +44,7 @@ final class DriverProcess implements DriverNode {
   private static final long WAIT_MILLIS = 250;
 
   /** A step's id has nine digits at most. */
-  private static final int MOST_STEPS = 999_999_999;
+  private static final int MAX_STEPS = 999_999_999;
 
   private final Drive order;
   private final AttemptId id;
@@ -183,7 +183,7 @@ final class DriverProcess implements DriverNode {
 
   @Override
   public CompletionStage<JobStatus> ask(DriverCall call) {
-    if ((call.kind() == Kind.END && call.result().isEmpty()) || call.step() > MOST_STEPS) {
+    if ((call.kind() == Kind.END && call.result().isEmpty()) || call.step() > MAX_STEPS) {
       throw new IllegalArgumentException("the chain's driver breaks the protocol");
     }
     return registry.forDriver(order.job(), order.attempt(), call);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /** Avro. A split needs the header, and the blocks behind the sync markers that begin in it. */
 public final class AvroFormat implements BinaryFormat {
-  private static final int FIRST_LOOK = 128 << 10;
+  private static final int FIRST_CHECK = 128 << 10;
 
   @Override
   public String name() {
@@ -51,7 +51,7 @@ public final class AvroFormat implements BinaryFormat {
             from,
             Math.min(
                 file.length(),
-                from + Math.max(FIRST_LOOK, Math.min(Container.LARGEST_BLOCK, 4 * seen)))));
+                from + Math.max(FIRST_CHECK, Math.min(Container.LARGEST_BLOCK, 4 * seen)))));
   }
 
   @Override

@@ -68,7 +68,7 @@ final class AvroRows implements Rows, RowBatch {
     vectors = new ColumnVector[values.length];
     for (int i = 0; i < values.length; i++) {
       if (wanted.test(columns.get(i).name())) {
-        entries[i] = new Object[isFlat ? MOST_ROWS : 1];
+        entries[i] = new Object[isFlat ? MAX_ROWS : 1];
         codes[i] = new int[entries[i].length];
         vectors[i] = new ColumnVector(null, null);
         vectors[i].setEntries(null, entries[i]);
@@ -106,7 +106,7 @@ final class AvroRows implements Rows, RowBatch {
           return false;
         }
       }
-      size = (int) Math.min(isFlat ? MOST_ROWS : 1, block.rows() - rowInBlock);
+      size = (int) Math.min(isFlat ? MAX_ROWS : 1, block.rows() - rowInBlock);
       for (int row = 0; row < size; row++) {
         decode(row);
       }

@@ -113,7 +113,7 @@ record ArrowField(
     return metadata.keySet().stream().anyMatch(key -> key.startsWith("_PL_ENUM"));
   }
 
-  /** Whether the index of its dictionary has room for only some thousands of values. */
+  /** Whether the index of its dictionary has space for only some thousands of values. */
   boolean isNarrow() {
     return indexBits > 0 && indexBits < Integer.SIZE && !isEnum();
   }

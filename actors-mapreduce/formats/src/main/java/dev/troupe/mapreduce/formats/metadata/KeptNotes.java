@@ -68,7 +68,7 @@ public final class KeptNotes {
         categories.forEach(
             (i, values) -> {
               if (row[i] != null && values.add(PlainText.of(row[i]))) {
-                checkRoom(columns.get(i).name(), values.size());
+                checkSpace(columns.get(i).name(), values.size());
               }
             });
         out.write(row);
@@ -81,13 +81,13 @@ public final class KeptNotes {
     };
   }
 
-  private void checkRoom(String column, int values) {
+  private void checkSpace(String column, int values) {
     ArrowField field = fields.get(column);
-    int most = (1 << (field.indexBits() - (field.signed() ? 1 : 0))) - 1;
-    if (values > most) {
+    int max = (1 << (field.indexBits() - (field.signed() ? 1 : 0))) - 1;
+    if (values > max) {
       throw new BadValue(
               "it is a category of at most %s values in a file; `mr convert --mode replace-all TABLE TABLE` makes it a plain column"
-                  .formatted(most))
+                  .formatted(max))
           .in(column);
     }
   }

@@ -21,7 +21,7 @@ final class ChunkBounds {
   private final SchemaElement leaf;
   private final boolean all;
   private final Type type;
-  private long least = Long.MAX_VALUE;
+  private long min = Long.MAX_VALUE;
   private long greatest = Long.MIN_VALUE;
   private byte[] first;
   private byte[] last;
@@ -36,7 +36,7 @@ final class ChunkBounds {
   }
 
   void add(long low, long high) {
-    least = Math.min(least, low);
+    min = Math.min(min, low);
     greatest = Math.max(greatest, high);
   }
 
@@ -62,7 +62,7 @@ final class ChunkBounds {
   }
 
   private void addNumbers(byte[] page, int end, int width) {
-    long low = least;
+    long low = min;
     long high = greatest;
     for (int at = 0; at < end; at += width) {
       long value = PlainEncoding.numberAt(page, at, width);
@@ -114,8 +114,8 @@ final class ChunkBounds {
   }
 
   Statistics stored() {
-    if (least <= greatest) {
-      return new Statistics().setMin_value(bytes(least)).setMax_value(bytes(greatest));
+    if (min <= greatest) {
+      return new Statistics().setMin_value(bytes(min)).setMax_value(bytes(greatest));
     } else if (leastFloat <= greatestFloat) {
       // The format asks that the bounds of a zero hold both its signs.
       return new Statistics()

@@ -20,7 +20,7 @@ final class DictionaryEncoder {
   /** Of a number; 0 for byte arrays. */
   private final int width;
 
-  private final int mostBytes;
+  private final int maxBytes;
   private final boolean category;
 
   /** In the plain encoding. */
@@ -39,9 +39,9 @@ final class DictionaryEncoder {
   private int usedEntries;
   private int usedBytes;
 
-  DictionaryEncoder(Type type, int mostBytes, boolean category) {
+  DictionaryEncoder(Type type, int maxBytes, boolean category) {
     this.category = category;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
     width =
         switch (type) {
           case INT32, FLOAT -> Integer.BYTES;
@@ -145,9 +145,9 @@ final class DictionaryEncoder {
     return (slot + 1) & (slots.length - 1);
   }
 
-  /** Returns the new entry's index, or -1 if there is no room for it. */
+  /** Returns the new entry's index, or -1 if there is no space for it. */
   private int add(int slot, long key, byte[] page, int at, int length) {
-    if (!category && length > mostBytes - entries.length()) {
+    if (!category && length > maxBytes - entries.length()) {
       return -1;
     }
     keys[size] = key;
@@ -177,7 +177,7 @@ final class DictionaryEncoder {
     int bits = Decoders.width(Math.max(0, size - 1));
     var runs =
         new RunLengthBitPackingHybridEncoder(
-            bits, mostBytes / 8, mostBytes, HeapByteBufferAllocator.getInstance());
+            bits, maxBytes / 8, maxBytes, HeapByteBufferAllocator.getInstance());
     for (int index : indexes) {
       runs.writeInt(index);
     }

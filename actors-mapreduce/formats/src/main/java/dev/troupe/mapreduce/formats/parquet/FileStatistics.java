@@ -47,7 +47,7 @@ public record FileStatistics(long rows, Map<String, OfColumn> columns, Constrain
     Constraints constraints = new Constraints(new HashMap<>(), new HashSet<>(), new HashMap<>());
     JsonValue.parse(footer.metadata().notes().getOrDefault(Constraints.NOTE, "{}"))
         .asMap()
-        .forEach((path, most) -> constraints.lengths().put(path, (int) most.asLong()));
+        .forEach((path, max) -> constraints.lengths().put(path, (int) max.asLong()));
     footer.schema().children().forEach(node -> addConstraints(node.name(), node, constraints));
     return new FileStatistics(footer.rows(), columns, constraints);
   }

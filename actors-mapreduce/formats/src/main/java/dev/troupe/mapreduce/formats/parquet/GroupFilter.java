@@ -112,13 +112,13 @@ final class GroupFilter {
             && (test.leaf().element().type == Type.INT32
                 || test.leaf().element().type == Type.INT64)
             && Stream.of("parquet-mr", "parquet-cpp").anyMatch(writer::startsWith);
-    Object least = value(test, older ? statistics.getMin() : statistics.getMin_value());
+    Object min = value(test, older ? statistics.getMin() : statistics.getMin_value());
     Object greatest = value(test, older ? statistics.getMax() : statistics.getMax_value());
     // Unsigned numbers that were compared with signs are either right, or in the wrong order.
-    return (least != null && greatest != null && RowFilter.compare(least, greatest) > 0)
-        || isNaN(least)
+    return (min != null && greatest != null && RowFilter.compare(min, greatest) > 0)
+        || isNaN(min)
         || isNaN(greatest)
-        || InputFilter.mayHold(test.term(), ifSure(least), ifSure(greatest));
+        || InputFilter.mayHold(test.term(), ifSure(min), ifSure(greatest));
   }
 
   /** Bounds leave NaN out, so any group may have one. */

@@ -20,7 +20,7 @@ import org.apache.parquet.format.PageType;
  * A column that is not nested is read by whole batches instead.
  */
 final class LeafReader implements Supplier<Object> {
-  static final int LARGEST_BATCH = RowBatch.MOST_ROWS;
+  static final int LARGEST_BATCH = RowBatch.MAX_ROWS;
 
   private final SchemaNode leaf;
   private final int heapShare;

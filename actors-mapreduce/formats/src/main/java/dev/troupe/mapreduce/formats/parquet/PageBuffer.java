@@ -20,18 +20,18 @@ import java.nio.file.Files;
 final class PageBuffer {
   private static final int PIECE = 64 << 10;
 
-  private final int mostInHeap;
+  private final int maxInHeap;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  PageBuffer(int mostInHeap) {
-    this.mostInHeap = mostInHeap;
+  PageBuffer(int maxInHeap) {
+    this.maxInHeap = maxInHeap;
   }
 
-  /** Room for just so many bytes, until the next call. */
+  /** Space for just so many bytes, until the next call. */
   ByteBuffer take(int size) {
     if (size > buffer.capacity()) {
       int capacity = Math.max(size, size + size / 8);
-      buffer = size <= mostInHeap ? ByteBuffer.allocate(capacity) : mapped(capacity);
+      buffer = size <= maxInHeap ? ByteBuffer.allocate(capacity) : mapped(capacity);
     }
     return buffer.slice(0, size).order(ByteOrder.LITTLE_ENDIAN);
   }

@@ -60,7 +60,7 @@ final class Pages {
   }
 
   /** The current page, unpacked. */
-  ByteBuffer content(PageBuffer room) throws IOException {
+  ByteBuffer content(PageBuffer space) throws IOException {
     ByteBuffer packed = packedPages.take(header.compressed_page_size);
     PageBuffer.fill(packed, file.stream(new Range(position - packed.capacity(), position)));
     if (header.isSetCrc()) {
@@ -77,7 +77,7 @@ final class Pages {
         second == null
             ? 0
             : second.repetition_levels_byte_length + second.definition_levels_byte_length;
-    ByteBuffer page = room.take(header.uncompressed_page_size).put(packed.slice(0, levels));
+    ByteBuffer page = space.take(header.uncompressed_page_size).put(packed.slice(0, levels));
     Compression.unpack(
         second == null || second.is_compressed ? chunk.codec() : CompressionCodec.UNCOMPRESSED,
         packed.position(levels),

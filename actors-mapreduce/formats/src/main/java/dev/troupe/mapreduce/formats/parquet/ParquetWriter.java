@@ -39,7 +39,7 @@ final class ParquetWriter implements RowWriter {
   private static final int ROWS_BETWEEN_CHECKS = 16;
 
   private static final int PAGE_ROWS = 20_000;
-  private static final int MOST_ROWS_BETWEEN_PAGE_CHECKS = 100;
+  private static final int MAX_ROWS_BETWEEN_PAGE_CHECKS = 100;
 
   /** For the open pages of all columns. A dictionary takes ten times its size in the heap. */
   private static final int ALL_PAGES = 2 << 20;
@@ -142,18 +142,18 @@ final class ParquetWriter implements RowWriter {
    * be full. This rule decides a file's bytes, on which all attempts must agree.
    */
   private void endFullPages() throws IOException {
-    long wait = MOST_ROWS_BETWEEN_PAGE_CHECKS;
+    long wait = MAX_ROWS_BETWEEN_PAGE_CHECKS;
     for (LeafWriter leaf : leaves) {
       long bytes = leaf.pageBytes();
       int inPage = rows - leaf.firstRow();
-      long room = pageBytes - bytes;
-      if (room <= pageBytes / 10 || inPage >= PAGE_ROWS) {
+      long space = pageBytes - bytes;
+      if (space <= pageBytes / 10 || inPage >= PAGE_ROWS) {
         leaf.endPage(rows);
-        room = pageBytes;
+        space = pageBytes;
       } else {
         wait = Math.min(wait, PAGE_ROWS - inPage);
       }
-      long rowsToFill = bytes == 0 ? MOST_ROWS_BETWEEN_PAGE_CHECKS : inPage * room / bytes;
+      long rowsToFill = bytes == 0 ? MAX_ROWS_BETWEEN_PAGE_CHECKS : inPage * space / bytes;
       wait = Math.min(wait, Math.max(1, rowsToFill / 2));
     }
     nextPageCheck = rows + (int) wait;

@@ -149,12 +149,12 @@ final class Shredder {
 
   private byte[] bytes(Object value) {
     if (value instanceof String text) {
-      int most = column.precision();
-      if (most > 0
-          && text.length() > most
+      int max = column.precision();
+      if (max > 0
+          && text.length() > max
           && column.kind() == Column.Kind.STRING
-          && text.codePointCount(0, text.length()) > most) {
-        throw BadValue.of(text, "is longer than the table's " + most + " characters");
+          && text.codePointCount(0, text.length()) > max) {
+        throw BadValue.of(text, "is longer than the table's " + max + " characters");
       }
       return utf8(text);
     } else if (column.kind() != Column.Kind.BYTES && physical == Type.BYTE_ARRAY) {

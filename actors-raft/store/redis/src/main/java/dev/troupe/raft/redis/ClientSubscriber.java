@@ -22,7 +22,7 @@ final class ClientSubscriber implements Subscriber {
   /** The memory of a subscription beside its name, here and in the hub. */
   private static final int TOPIC_OVERHEAD = 256;
 
-  private static final long MOST_TOPIC_BYTES = 64 << 20;
+  private static final long MAX_TOPIC_BYTES = 64 << 20;
 
   private final RedisConnection connection;
   private final ClientState client;
@@ -47,7 +47,7 @@ final class ClientSubscriber implements Subscriber {
 
   void subscribe(List<Topic> wanted) throws CommandException {
     long bytes = wanted.stream().mapToLong(ClientSubscriber::bytes).sum();
-    if (kept.bytes() + bytes > MOST_TOPIC_BYTES) {
+    if (kept.bytes() + bytes > MAX_TOPIC_BYTES) {
       throw new CommandException(
           "ERR a connection's subscriptions take at most 64 MiB, with 256 bytes for each");
     }

@@ -29,7 +29,7 @@ final class LoadingGate {
   private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** A short load only delays commands. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final GroupClient store;
   private final Supplier<Optional<String>> progress;
@@ -84,7 +84,7 @@ final class LoadingGate {
     } else if (progress.get().isEmpty()) {
       return !failedOnce && now - electedBy < 0 ? State.UNDECIDED : State.OPEN;
     }
-    return now - firstAsked < PATIENCE_NANOS ? State.UNDECIDED : State.LOADING;
+    return now - firstAsked < TIMEOUT_NANOS ? State.UNDECIDED : State.LOADING;
   }
 
   /** All groups of the store must answer it. */

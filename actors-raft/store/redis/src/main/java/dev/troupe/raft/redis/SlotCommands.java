@@ -28,8 +28,8 @@ final class SlotCommands {
       throw CommandException.arity(name);
     }
     long slot = c.integer(2);
-    long most = counts ? 0 : c.integer(3);
-    if (slot < 0 || slot >= Slots.COUNT || most < 0) {
+    long max = counts ? 0 : c.integer(3);
+    if (slot < 0 || slot >= Slots.COUNT || max < 0) {
       throw new CommandException(
           counts ? "ERR Invalid slot" : "ERR Invalid slot or number of keys");
     }
@@ -39,9 +39,9 @@ final class SlotCommands {
       return;
     }
     Front front = connection.front();
-    byte[] room = ByteBuffer.allocate(Integer.BYTES).putInt(front.limits.maxReplyBytes()).array();
+    byte[] space = ByteBuffer.allocate(Integer.BYTES).putInt(front.limits.maxReplyBytes()).array();
     byte[] payload =
-        counts ? KvCommand.encode(op, 0, slot, 0) : KvCommand.encode(op, 0, slot, most, room);
+        counts ? KvCommand.encode(op, 0, slot, 0) : KvCommand.encode(op, 0, slot, max, space);
     connection.request(Request.of(op, Revision.HIDES_DUE_KEYS.mark(payload)));
   }
 }

@@ -35,17 +35,17 @@ enum Algebra {
   }
 
   /** At most so many members of the result, each as one of the sets has it. */
-  List<Element> members(Execution c, List<Members> sets, long most) throws CommandException {
+  List<Element> members(Execution c, List<Members> sets, long max) throws CommandException {
     return switch (this) {
       case UNION -> union(c, sets);
-      case DIFF -> filter(c, sets, 0, false, most);
+      case DIFF -> filter(c, sets, 0, false, max);
       case INTER ->
           filter(
               c,
               sets,
               sets.indexOf(Collections.min(sets, Comparator.comparingInt(Members::size))),
               true,
-              most);
+              max);
     };
   }
 
@@ -63,11 +63,11 @@ enum Algebra {
 
   /** The members of one set that all the others have, or that all the others lack. */
   private static List<Element> filter(
-      Execution c, List<Members> sets, int walked, boolean present, long most)
+      Execution c, List<Members> sets, int walked, boolean present, long max)
       throws CommandException {
     List<Element> found = new ArrayList<>();
     for (Iterator<Element> all = sets.get(walked).elements().iterator();
-        all.hasNext() && found.size() < most; ) {
+        all.hasNext() && found.size() < max; ) {
       Element member = all.next();
       boolean wanted = true;
       for (int i = 0; wanted && i < sets.size(); i++) {

@@ -124,9 +124,9 @@ final class BitFields {
     } else if (!step.signed()) {
       wanted = new BigInteger(Long.toUnsignedString(step.operand()));
     }
-    long most = step.signed() ? ~(-1L << (step.bits() - 1)) : ~(-1L << step.bits());
+    long max = step.signed() ? ~(-1L << (step.bits() - 1)) : ~(-1L << step.bits());
     BigInteger bounded =
-        wanted.min(BigInteger.valueOf(most)).max(BigInteger.valueOf(step.signed() ? ~most : 0));
+        wanted.min(BigInteger.valueOf(max)).max(BigInteger.valueOf(step.signed() ? ~max : 0));
     if (step.overflow() == Overflow.FAIL && !bounded.equals(wanted)) {
       return Resp.NULL;
     }

@@ -20,7 +20,7 @@ final class Claim {
   private static final int DEFAULT_COUNT = 100;
 
   /** XAUTOCLAIM looks at so many pending entries for each that it may claim. */
-  private static final int LOOKS_PER_CLAIM = 10;
+  private static final int CHECKS_PER_CLAIM = 10;
 
   private final Execution c;
   private final long minIdle;
@@ -96,9 +96,9 @@ final class Claim {
     GroupDraft draft = GroupDraft.at(c, 1);
     Consumer consumer = draft.see(CONSUMER);
     List<Pending> pending = draft.groups().pending(draft.name, start, StreamId.MAX);
-    long looks = Math.min(pending.size(), count * LOOKS_PER_CLAIM);
+    long checks = Math.min(pending.size(), count * CHECKS_PER_CLAIM);
     int at = 0;
-    while (at < looks && claimed.size() + lost.size() < count) {
+    while (at < checks && claimed.size() + lost.size() < count) {
       Pending old = pending.get(at++);
       take(draft, consumer, old.id(), old);
     }

@@ -10,7 +10,7 @@ import dev.troupe.raft.kv.value.Element;
  */
 public final class Effort {
   /** The unit is a look at one element, which takes up to about 30 ns. */
-  private static final long MOST = 200_000_000;
+  private static final long MAX = 200_000_000;
 
   private static final long MAX_UNMEASURED = 6_000_000;
 
@@ -20,7 +20,7 @@ public final class Effort {
   /** To hash so many bytes of a name takes one unit. */
   private static final int BYTES_PER_UNIT = 16;
 
-  private long most = MAX_UNMEASURED;
+  private long max = MAX_UNMEASURED;
   private long spent;
 
   /** The work of one step, such as {@link #LOOKUP}, that reads the name of a stored member. */
@@ -30,7 +30,7 @@ public final class Effort {
 
   /** See {@link Revision#MEASURED_LIMITS}. */
   public void reset(boolean measured) {
-    most = measured ? MOST : MAX_UNMEASURED;
+    max = measured ? MAX : MAX_UNMEASURED;
     spent = 0;
   }
 
@@ -41,7 +41,7 @@ public final class Effort {
   }
 
   void require(long units) throws CommandException {
-    if (units < 0 || units > most - spent) {
+    if (units < 0 || units > max - spent) {
       throw CommandException.refusal(
           "TOOLARGE the command would hold up the store for too long; take fewer elements at a time; not executed");
     }

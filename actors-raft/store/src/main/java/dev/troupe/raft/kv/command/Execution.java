@@ -25,14 +25,14 @@ public final class Execution extends WordList {
 
   private final Invocation invocation;
   private final Keyspace keyspace;
-  private final long room;
+  private final long space;
   private final List<Write> writes = new ArrayList<>(2);
 
-  Execution(Invocation invocation, Keyspace keyspace, long room) {
+  Execution(Invocation invocation, Keyspace keyspace, long space) {
     super(invocation.words());
     this.invocation = invocation;
     this.keyspace = keyspace;
-    this.room = room;
+    this.space = space;
   }
 
   byte[] run() throws CommandException {
@@ -151,7 +151,7 @@ public final class Execution extends WordList {
   }
 
   Reply reply() {
-    return new Reply(room, keyspace.effort(), isResp2());
+    return new Reply(space, keyspace.effort(), isResp2());
   }
 
   /** A bulk string, or null. */

@@ -77,7 +77,8 @@ final class GroupReads {
     List<Element> entries = options.entries(c, draft.stream, firstUnread(draft));
     c.charge(entries.size());
     // Before the pending list grows for a reply that cannot be given.
-    c.reply().requireRoom(entries.stream().mapToLong(e -> StreamId.BYTES + e.value().length).sum());
+    c.reply()
+        .requireSpace(entries.stream().mapToLong(e -> StreamId.BYTES + e.value().length).sum());
     Group group = draft.group();
     for (Element entry : entries) {
       StreamId id = StreamId.of(entry.name());

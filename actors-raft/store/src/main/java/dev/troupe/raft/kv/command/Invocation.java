@@ -132,9 +132,9 @@ public record Invocation(
   /**
    * Executes it whole, or not at all.
    *
-   * @param roomLeft for the reply, within a transaction
+   * @param spaceLeft for the reply, within a transaction
    */
-  public byte[] run(Keyspace keyspace, long roomLeft) throws CommandException {
-    return new Execution(this, keyspace, Math.min(room, roomLeft)).run();
+  public byte[] run(Keyspace keyspace, long spaceLeft) throws CommandException {
+    return new Execution(this, keyspace, Math.min(room, spaceLeft)).run();
   }
 }

@@ -103,15 +103,15 @@ final class ListCommands {
 
   /** The indexes of at most so many equal items, among the first so many from one end. */
   private static List<Integer> search(
-      Execution c, ListValue list, byte[] item, boolean fromEnd, long most, long among)
+      Execution c, ListValue list, byte[] item, boolean fromEnd, long max, long among)
       throws CommandException {
     List<Element> all = list.elements();
     List<Integer> found = new ArrayList<>();
-    for (int i = 0; i < Math.min(all.size(), among) && found.size() < most; i++) {
+    for (int i = 0; i < Math.min(all.size(), among) && found.size() < max; i++) {
       int at = fromEnd ? all.size() - 1 - i : i;
       byte[] name = all.get(at).name();
-      long look = c.has(Revision.MEASURED_LIMITS) && i % COMPARISONS_PER_WORK != 0 ? 0 : 1;
-      c.charge(look + (name.length == item.length ? name.length / BYTES_PER_WORK : 0));
+      long check = c.has(Revision.MEASURED_LIMITS) && i % COMPARISONS_PER_WORK != 0 ? 0 : 1;
+      c.charge(check + (name.length == item.length ? name.length / BYTES_PER_WORK : 0));
       if (Arrays.equals(name, item)) {
         found.add(at);
       }
@@ -170,10 +170,9 @@ final class ListCommands {
       }
     }
     int skipped = (int) Math.min(Math.abs(rank) - 1, Integer.MAX_VALUE);
-    long most =
-        count == 0 ? Long.MAX_VALUE : skipped + Math.min(Math.abs(count), Integer.MAX_VALUE);
+    long max = count == 0 ? Long.MAX_VALUE : skipped + Math.min(Math.abs(count), Integer.MAX_VALUE);
     List<Integer> all =
-        search(c, c.list(1), c.bytes(2), rank < 0, most, among == 0 ? Long.MAX_VALUE : among);
+        search(c, c.list(1), c.bytes(2), rank < 0, max, among == 0 ? Long.MAX_VALUE : among);
     List<Integer> found = all.subList(Math.min(skipped, all.size()), all.size());
     if (count < 0) {
       return found.isEmpty() ? Resp.NULL : Resp.integer(found.get(0));

@@ -26,7 +26,7 @@ final class MemberCommands {
   }
 
   private static final int DEFAULT_COUNT = 10;
-  private static final int MOST_LOOKED_AT = 4_096;
+  private static final int MAX_LOOKED_AT = 4_096;
   private static final int PAGE_BYTES = 1 << 20;
   private static final int COMPARISONS_PER_WORK = 16;
   private static final int WORK_PER_REPEAT = 100;
@@ -120,7 +120,7 @@ final class MemberCommands {
         whole
             ? shown(members)
             : cursor >>> Integer.SIZE != 0 ? List.of() : members.fromHash((int) cursor);
-    int end = whole ? rest.size() : endOfPage(rest, Math.min(count, MOST_LOOKED_AT));
+    int end = whole ? rest.size() : endOfPage(rest, Math.min(count, MAX_LOOKED_AT));
     String next = end == rest.size() ? "0" : Integer.toUnsignedString(rest.get(end).hash());
     List<Element> found = matching(c, rest.subList(0, end), pattern);
     Reply reply =

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** XPENDING: the entries that a group has delivered, and that nobody has acknowledged. */
 final class PendingQueries {
-  private static final int WORK_PER_LOOK = 2;
+  private static final int WORK_PER_CHECK = 2;
 
   private PendingQueries() {}
 
@@ -53,11 +53,11 @@ final class PendingQueries {
     List<Pending> found = new ArrayList<>();
     Reply reply = c.reply();
     for (int i = 0; i < candidates.size() && found.size() < count; i++) {
-      c.charge(WORK_PER_LOOK);
+      c.charge(WORK_PER_CHECK);
       Pending entry = candidates.get(i);
       if (entry.idleMillis(c.nowMillis()) >= minIdle) {
         found.add(entry);
-        reply.requireRoom((long) found.size() * StreamId.BYTES);
+        reply.requireSpace((long) found.size() * StreamId.BYTES);
       }
     }
     reply.array(found.size());

@@ -22,7 +22,7 @@ final class Reply {
   /** A buffer that doubled up to a reply of 100 MB would take three times that. */
   private static final int CHUNK_BYTES = 256 << 10;
 
-  private final long room;
+  private final long space;
   private final Effort effort;
   private final boolean resp2;
   private byte[] bytes = new byte[64];
@@ -30,8 +30,8 @@ final class Reply {
   private final List<ByteBuffer> full = new ArrayList<>(0);
   private int fullBytes;
 
-  Reply(long room, Effort effort, boolean resp2) {
-    this.room = room;
+  Reply(long space, Effort effort, boolean resp2) {
+    this.space = space;
     this.effort = effort;
     this.resp2 = resp2;
   }
@@ -122,15 +122,15 @@ final class Reply {
     return raw((type + Long.toString(number) + "\r\n").getBytes(ISO_8859_1));
   }
 
-  void requireRoom(long more) throws CommandException {
-    if (more + fullBytes + size > room) {
+  void requireSpace(long more) throws CommandException {
+    if (more + fullBytes + size > space) {
       throw CommandException.refusal(
           "TOOLARGE the reply would be larger than troupe.kv.max-reply-bytes; not executed");
     }
   }
 
   private Reply raw(byte[] more) throws CommandException {
-    requireRoom(more.length);
+    requireSpace(more.length);
     effort.charge((long) WORK_PER_ELEMENT + more.length / BYTES_PER_WORK);
     if (size + more.length > bytes.length && size >= CHUNK_BYTES / 2) {
       full.add(ByteBuffer.wrap(bytes, 0, size));

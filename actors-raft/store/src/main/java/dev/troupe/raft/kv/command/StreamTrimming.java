@@ -57,11 +57,11 @@ final class StreamTrimming {
     approximate = marked && c.is(option + 1, "~");
     int at = option + (marked ? 2 : 1);
     if (c.is(option, "maxlen")) {
-      long most = notNegative(c.integer(at), "MAXLEN");
-      surplus = stream -> (int) Math.max(0, stream.size() - most);
+      long max = notNegative(c.integer(at), "MAXLEN");
+      surplus = stream -> (int) Math.max(0, stream.size() - max);
     } else {
-      StreamId least = StreamIds.parse(c.excerpt(at), 0);
-      surplus = stream -> stream.countBelow(least, false);
+      StreamId min = StreamIds.parse(c.excerpt(at), 0);
+      surplus = stream -> stream.countBelow(min, false);
     }
     return at;
   }
@@ -74,8 +74,8 @@ final class StreamTrimming {
   }
 
   StreamValue trim(Execution c, StreamValue stream) throws CommandException {
-    long most = !approximate || limit == 0 ? Long.MAX_VALUE : limit < 0 ? DEFAULT_LIMIT : limit;
-    int removed = surplus == null ? 0 : (int) Math.min(most, surplus.applyAsInt(stream));
+    long max = !approximate || limit == 0 ? Long.MAX_VALUE : limit < 0 ? DEFAULT_LIMIT : limit;
+    int removed = surplus == null ? 0 : (int) Math.min(max, surplus.applyAsInt(stream));
     c.charge(removed);
     return stream.without(0, removed);
   }

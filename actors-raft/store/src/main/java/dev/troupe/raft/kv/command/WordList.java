@@ -71,10 +71,10 @@ class WordList implements Words {
   }
 
   /** An integer that is at least so large; any other word gets the error. */
-  long atLeast(int argument, long least, String error) throws CommandException {
+  long atLeast(int argument, long min, String error) throws CommandException {
     try {
       long number = integer(argument);
-      if (number >= least) {
+      if (number >= min) {
         return number;
       }
     } catch (CommandException noNumber) {

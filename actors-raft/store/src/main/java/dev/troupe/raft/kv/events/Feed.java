@@ -18,7 +18,7 @@ public final class Feed {
   private static final long KEPT_BYTES = 16 << 20;
 
   /** Of the events of one script or transaction. */
-  public static final long MOST_OF_ENTRY = 32 << 20;
+  public static final long MAX_OF_ENTRY = 32 << 20;
 
   private static final long KEPT_MILLIS = 30_000;
   private static final long PAGE_BYTES = 4 << 20;
@@ -96,7 +96,7 @@ public final class Feed {
     }
     time = timeMillis;
     if (bytes - bytesBeforeEntry > burstBytes || time - burstTime > KEPT_MILLIS) {
-      burstBytes = Math.max(0, Math.min(bytes - bytesBeforeEntry, MOST_OF_ENTRY));
+      burstBytes = Math.max(0, Math.min(bytes - bytesBeforeEntry, MAX_OF_ENTRY));
       burstTime = time;
     }
     while (!kept.isEmpty()

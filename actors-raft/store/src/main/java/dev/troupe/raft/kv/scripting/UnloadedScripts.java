@@ -17,7 +17,7 @@ import java.util.Set;
  * it does not mend NOSCRIPT, and Bull does not even see it, so all later bulks would be lost.
  */
 public final class UnloadedScripts {
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
   private static final int OVERHEAD = 256;
 
   private final Map<String, byte[]> sources = new HashMap<>();
@@ -28,7 +28,7 @@ public final class UnloadedScripts {
   /** Returns the digest. */
   public String add(byte[] source) {
     String digest = ScriptEngine.sha1(source);
-    if (bytes < MOST_BYTES && sources.putIfAbsent(digest, source) == null) {
+    if (bytes < MAX_BYTES && sources.putIfAbsent(digest, source) == null) {
       bytes += OVERHEAD + source.length;
     }
     return digest;

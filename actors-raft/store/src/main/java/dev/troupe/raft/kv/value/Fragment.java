@@ -30,10 +30,10 @@ import java.util.Optional;
  */
 public record Fragment(Aggregate empty, int from, int total, List<Element> elements) {
   /** A fragment fits a log entry, and is installed in some milliseconds. */
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
 
-  private static final int MOST_ELEMENTS = 8_192;
-  private static final int MOST_MARKS = 5;
+  private static final int MAX_ELEMENTS = 8_192;
+  private static final int MAX_MARKS = 5;
 
   /** A type code of its own, so that no reader takes such records for entries. */
   private static final int STREAM_WITH_GROUPS = 0x80 | ValueType.STREAM.code();
@@ -46,10 +46,10 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
   public static Fragment of(Aggregate value, int from) {
     List<Element> all = value.parts();
     int to = from;
-    for (long bytes = 0; to < all.size() && to - from < MOST_ELEMENTS; to++) {
+    for (long bytes = 0; to < all.size() && to - from < MAX_ELEMENTS; to++) {
       Element next = all.get(to);
       bytes += next.name().length + (next.value() == null ? 0 : next.value().length);
-      if (bytes > MOST_BYTES && to > from) {
+      if (bytes > MAX_BYTES && to > from) {
         break;
       }
     }
@@ -122,7 +122,7 @@ public record Fragment(Aggregate empty, int from, int total, List<Element> eleme
     for (int i = 0; i < marks.length; i++) {
       marks[i] = in.readLong();
     }
-    return Aggregate.empty(type, Arrays.copyOf(marks, MOST_MARKS));
+    return Aggregate.empty(type, Arrays.copyOf(marks, MAX_MARKS));
   }
 
   public byte[] toBytes() {

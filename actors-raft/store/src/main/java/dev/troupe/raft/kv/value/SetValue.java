@@ -12,7 +12,7 @@ public final class SetValue extends Unordered {
   public static final SetValue EMPTY = new SetValue(Tree.BY_NAME, 0, 0);
 
   /** Redis keeps up to so many integers in their order. */
-  private static final int MOST_INTEGERS = 512;
+  private static final int MAX_INTEGERS = 512;
 
   private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
   private static final int LONGEST_INTEGER = 19;
@@ -41,7 +41,7 @@ public final class SetValue extends Unordered {
 
   @Override
   public List<Element> shown() {
-    return size() <= MOST_INTEGERS && elements().stream().allMatch(SetValue::isInteger)
+    return size() <= MAX_INTEGERS && elements().stream().allMatch(SetValue::isInteger)
         ? sorted(
             elements(),
             Comparator.comparingLong(e -> Long.parseLong(new String(e.name(), ISO_8859_1))))

@@ -27,8 +27,8 @@ final class Tree {
     }
   }
 
-  private static final int MOST = 32;
-  private static final int LEAST = MOST / 4;
+  private static final int MAX = 32;
+  private static final int MIN = MAX / 4;
 
   /** Elements in a leaf, else trees. */
   private final Object[] items;
@@ -124,7 +124,7 @@ final class Tree {
   private Object[] replace(int from, int to, Object[] elements) {
     if (ends == null) {
       Object[] all = spliced(items, from, to, elements);
-      return order == null || all.length == 0 || all.length > MOST
+      return order == null || all.length == 0 || all.length > MAX
           ? nodes(all)
           : new Object[] {new Tree(order, all, null, splicedKeys(from, to, elements))};
     }
@@ -137,9 +137,7 @@ final class Tree {
       Object[] rest = child(end - 1).replace(0, to - start(end - 1), new Object[0]);
       middle = spliced(middle, middle.length, middle.length, rest);
     }
-    if (middle.length == 1
-        && ((Tree) middle[0]).items.length < LEAST
-        && end - first < items.length) {
+    if (middle.length == 1 && ((Tree) middle[0]).items.length < MIN && end - first < items.length) {
       Tree small = (Tree) middle[0];
       middle = first > 0 ? merge(child(--first), small) : merge(small, child(end++));
     }
@@ -180,7 +178,7 @@ final class Tree {
 
   /** Divides elements, or trees, evenly among as few nodes as can hold them. */
   private Object[] nodes(Object[] items) {
-    Object[] nodes = new Object[(items.length + MOST - 1) / MOST];
+    Object[] nodes = new Object[(items.length + MAX - 1) / MAX];
     for (int i = 0; i < nodes.length; i++) {
       int from = (int) ((long) items.length * i / nodes.length);
       int to = (int) ((long) items.length * (i + 1) / nodes.length);

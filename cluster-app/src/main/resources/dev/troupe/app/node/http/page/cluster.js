@@ -5,8 +5,8 @@ import {
   table, tiles,
 } from '../view.js';
 
-const MOST_NODES = 100;
-const MOST_PROBLEMS = 10;
+const MAX_NODES = 100;
+const MAX_PROBLEMS = 10;
 const GROUPS = new Map([['kv', 'the store'], ['masters', 'of GFS, MapReduce and Frangipani']]);
 
 const sum = (all, value) => all.reduce((total, it) => total + (value(it) ?? 0), 0);
@@ -94,7 +94,7 @@ export default async function (query, read) {
   const { self, nodes, problems } = await read('nodes');
   const here = nodes.find(node => node.name === self);
   const rank = node => (ails(node) ? 0 : node.votes ? 1 : 2);
-  const shown = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_NODES));
+  const shown = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_NODES));
   const groups = leaders(nodes);
   const disks = nodes.filter(node => shown.has(node)).flatMap(node => (node.disks ?? []).map(it => disk(node, it)));
   return {
@@ -103,8 +103,8 @@ export default async function (query, read) {
     body: [
       heading('Cluster',
         problems.length > 0 ? badge(count(problems.length, 'problem'), 'warn') : badge('all is well', 'good')),
-      problems.length > 0 && notice('warn', separated(problems.slice(0, MOST_PROBLEMS).map(advice), '\n'),
-        problems.length > MOST_PROBLEMS && '\n…'),
+      problems.length > 0 && notice('warn', separated(problems.slice(0, MAX_PROBLEMS).map(advice), '\n'),
+        problems.length > MAX_PROBLEMS && '\n…'),
       summary(nodes),
       section('Nodes',
         table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani', 'Build'],

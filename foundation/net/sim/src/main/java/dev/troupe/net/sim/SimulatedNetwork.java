@@ -10,8 +10,8 @@ import dev.troupe.testkit.sim.SimPath;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The simulated network and the clocks of one life of a simulated node. All messages take one path,
- * as on the data lane, unless the run has {@link TwoPaths}.
+ * The simulated network and the clocks of one incarnation of a simulated node. All messages take
+ * one path, as on the data lane, unless the run has {@link TwoPaths}.
  *
  * @param world what the simulation gives the node
  */

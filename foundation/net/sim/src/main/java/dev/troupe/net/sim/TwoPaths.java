@@ -23,8 +23,8 @@ public final class TwoPaths {
   public static final SimPath REMOTING = SimPath.SECOND;
 
   private static final Duration EVERY = Duration.ofMillis(300);
-  private static final int MOST_LASTING_MILLIS = 900;
-  private static final int MOST_LAG_MILLIS = 150;
+  private static final int MAX_LASTING_MILLIS = 900;
+  private static final int MAX_LAG_MILLIS = 150;
 
   private final Sim sim;
   private final List<String> nodes;
@@ -64,9 +64,9 @@ public final class TwoPaths {
   private void strike() {
     RandomGenerator random = sim.random();
     String from = nodes.get(random.nextInt(nodes.size()));
-    Duration lasting = Duration.ofMillis(random.nextInt(1, MOST_LASTING_MILLIS));
+    Duration lasting = Duration.ofMillis(random.nextInt(1, MAX_LASTING_MILLIS));
     SimPath path = random.nextBoolean() ? LANE : REMOTING;
-    Duration lag = Duration.ofMillis(random.nextInt(1, MOST_LAG_MILLIS));
+    Duration lag = Duration.ofMillis(random.nextInt(1, MAX_LAG_MILLIS));
     switch (random.nextInt(4)) {
       case 0 -> forgetMembers(from, lag, lasting);
       case 1 -> impairFor(from, path, Duration.ZERO, 1, lasting);

@@ -27,7 +27,7 @@ final class FeedReader {
   private record Fence(long position, Runnable passed) {}
 
   /** A group keeps its events for so many ticks of a second. */
-  private static final int MOST_SILENT_TICKS = 30;
+  private static final int MAX_SILENT_TICKS = 30;
 
   private final StoreCalls calls;
   private final Listener listener;
@@ -51,7 +51,7 @@ final class FeedReader {
       withAllFeeds(() -> running, () -> listing = false);
     }
     for (GroupFeed feed : feeds.values()) {
-      if (++feed.silentTicks % MOST_SILENT_TICKS == 0) {
+      if (++feed.silentTicks % MAX_SILENT_TICKS == 0) {
         listener.onGap();
       }
     }

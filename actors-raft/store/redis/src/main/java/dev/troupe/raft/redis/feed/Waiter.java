@@ -26,7 +26,7 @@ final class Waiter {
   }
 
   /** How long after its timeout a command still waits for the store's first answer. */
-  private static final long PATIENCE_MILLIS = 10_000;
+  private static final long TIMEOUT_MILLIS = 10_000;
 
   final Blocking command;
   private final StoreCalls calls;
@@ -38,7 +38,7 @@ final class Waiter {
   private boolean probed;
   private boolean sawNothing;
   private boolean timeIsUp;
-  private boolean patienceIsUp;
+  private boolean timeoutIsUp;
   private boolean cancelled;
 
   Waiter(Blocking command, StoreCalls calls, Waiters all, Consumer<Hub.Outcome> then) {
@@ -85,9 +85,9 @@ final class Waiter {
         calls
             .loop()
             .after(
-                PATIENCE_MILLIS,
+                TIMEOUT_MILLIS,
                 () -> {
-                  patienceIsUp = true;
+                  timeoutIsUp = true;
                   endIfDue();
                 });
     endIfDue();
@@ -104,7 +104,7 @@ final class Waiter {
       end(null, null);
     } else if (timeIsUp && sawNothing) {
       end(command.nothing(), null);
-    } else if (patienceIsUp) {
+    } else if (timeoutIsUp) {
       end(null, CallFailure.NO_LEADER);
     }
   }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's sentinel. It names as master the leader of the first group, so all sentinels agree. A
  * client asks just when its node has died, before any election. So a question is answered only once
- * the leader has given a sign of life that is younger than the question. Any thread may call.
+ * the leader has given a heartbeat that is younger than the question. Any thread may call.
  */
 public final class Sentinel {
   /** Closes connections of this node after their replies, so that their clients turn to another. */
@@ -41,7 +41,7 @@ public final class Sentinel {
   static final long DOWN_MILLIS = DOWN_TICKS * TICK_MILLIS;
 
   private final String masterName;
-  private final long patienceTicks;
+  private final long timeoutTicks;
   private final Peers peers;
   private final Loop loop;
   private final Connections connections;
@@ -62,7 +62,7 @@ public final class Sentinel {
       String masterName, Duration requestTimeout, Peers peers, Loop loop, Connections connections) {
     this.masterName = masterName;
     // Until commands are about to fail, a time without a leader only delays them.
-    this.patienceTicks = requestTimeout.toMillis() / TICK_MILLIS - DOWN_TICKS;
+    this.timeoutTicks = requestTimeout.toMillis() / TICK_MILLIS - DOWN_TICKS;
     this.peers = peers;
     this.loop = loop;
     this.connections = connections;
@@ -147,7 +147,7 @@ public final class Sentinel {
       connections.close(true);
     }
     withoutLeader = isLongAgo(leaderTick);
-    if (withoutLeader && hasClients && ticks - leaderTick > patienceTicks) {
+    if (withoutLeader && hasClients && ticks - leaderTick > timeoutTicks) {
       hasClients = false;
       LOG.warn("No leader is known: closing Redis clients, so that they ask the sentinels again");
       connections.close(false);

@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks the store's other reachable nodes for their subscribers, who are in no log. */
-record ClusterCensus(ClusterNode node) implements Census {
+record SubscriberCount(ClusterNode node) implements Census {
   record Ask(List<String> question, ActorRef<Counts> replyTo) implements KryoMessage {}
 
   record Counts(Map<String, Long> byTopic) implements KryoMessage {}

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("gfs")
 @Tag("cluster")
-class GfsCareCommandsTest {
+class GfsAdminCommandsTest {
   @TempDir Path data;
   @TempDir Path here;
 

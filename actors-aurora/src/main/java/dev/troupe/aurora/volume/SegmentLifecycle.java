@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** How a {@link Segment} starts from its disk, and how it leaves it. */
-final class SegmentLife {
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentLife.class);
+final class SegmentLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentLifecycle.class);
 
   private final Segment.Parts parts;
   private final Checkpoint saved;
@@ -29,7 +29,7 @@ final class SegmentLife {
   private Configuration configuration;
   private boolean replayed;
 
-  private SegmentLife(
+  private SegmentLifecycle(
       Segment.Parts parts,
       Checkpoint saved,
       Configuration configuration,
@@ -62,8 +62,8 @@ final class SegmentLife {
           Consumer<Object> tell =
               it -> journal.tell(it, org.apache.pekko.actor.ActorRef.noSender());
           Segment.Parts parts = new Segment.Parts(context, host, store, id, saved.group(), tell);
-          SegmentLife life = new SegmentLife(parts, saved, configuration, shared);
-          return Behaviors.receiveMessage(life::whileStarting);
+          SegmentLifecycle incarnation = new SegmentLifecycle(parts, saved, configuration, shared);
+          return Behaviors.receiveMessage(incarnation::whileStarting);
         });
   }
 

@@ -16,7 +16,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /** All metadata of a snapshot, in the heap: about 500 bytes for each file. */
-final class Census {
+final class MetadataScan {
   final SortedMap<Long, Inode> inodes = new TreeMap<>();
   final SortedMap<Long, Bucket> buckets = new TreeMap<>();
   final SortedMap<Long, Segment> segments = new TreeMap<>();
@@ -33,22 +33,21 @@ final class Census {
   long highestVersion;
   long blocks;
 
-  private Census() {
+  private MetadataScan() {
     add(Metadata.blank(Layout.inode(Layout.ROOT)));
     add(Metadata.blank(Layout.segmentOf(Layout.ROOT)));
   }
 
   /** Each page is a call of its own, with its own time limit. */
-  static CompletionStage<Census> of(FrangipaniClient snapshot, LongConsumer progress) {
-    Census census = new Census();
-    return census
-        .scan(Optional.empty(), snapshot, census::readPage, progress)
+  static CompletionStage<MetadataScan> of(FrangipaniClient snapshot, LongConsumer progress) {
+    MetadataScan scan = new MetadataScan();
+    return scan.scan(Optional.empty(), snapshot, scan::readPage, progress)
         .thenCompose(
             read ->
-                census.inodes.values().stream().allMatch(inode -> inode.holes.isEmpty())
+                scan.inodes.values().stream().allMatch(inode -> inode.holes.isEmpty())
                     ? CompletableFuture.completedFuture(null)
-                    : census.scan(Optional.empty(), snapshot, census::checkHoles, progress))
-        .thenApply(all -> census);
+                    : scan.scan(Optional.empty(), snapshot, scan::checkHoles, progress))
+        .thenApply(all -> scan);
   }
 
   private interface Pass {

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands by which an operator looks after GFS' replicas and disks. */
-final class GfsCareCommands {
-  private GfsCareCommands() {}
+final class GfsAdminCommands {
+  private GfsAdminCommands() {}
 
   static GfsConnection connection(RemoteFiles files) {
     return ((GfsFiles) files).connection();
@@ -131,7 +131,7 @@ final class GfsCareCommands {
     }
 
     private void row(String format, ChunkServerUsage server) {
-      double room = Math.max(1.0, (double) server.usedBytes() + server.freeBytes());
+      double space = Math.max(1.0, (double) server.usedBytes() + server.freeBytes());
       say(
           format,
           server.node(),
@@ -140,7 +140,7 @@ final class GfsCareCommands {
           String.format(Locale.ROOT, "%,d", server.replicas()),
           size(server.usedBytes()),
           size(server.freeBytes()),
-          Math.round(100 * server.usedBytes() / room) + "%");
+          Math.round(100 * server.usedBytes() / space) + "%");
     }
   }
 

@@ -21,11 +21,11 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Tracks which nodes of a replicated system are short of room. Its clients' nodes then refuse
- * growth while the quorum can still store deletions. Nothing is sent while all have room.
+ * Tracks which nodes of a replicated system are short of space. Its clients' nodes then refuse
+ * growth while the quorum can still store deletions. Nothing is sent while all have space.
  */
 @InternalApi
-public final class QuorumRoom {
+public final class QuorumSpace {
   /** A node repeats its shortage after each measurement. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(15);
 
@@ -33,9 +33,9 @@ public final class QuorumRoom {
   private static final Duration FORMING = Duration.ofMinutes(1);
 
   /**
-   * A node's lack of room.
+   * A node's lack of space.
    *
-   * @param limit empty when it has room again
+   * @param limit empty when it has space again
    * @param capped whether the operator's cap is the limit
    */
   @Growing
@@ -54,7 +54,7 @@ public final class QuorumRoom {
    * @param groups for each of its quorums, whether a node is a member
    * @param dispensable how many of so many such nodes a write quorum can do without
    */
-  public QuorumRoom(
+  public QuorumSpace(
       ClusterNode node,
       String role,
       Supplier<List<Predicate<Directory.Node>>> groups,
@@ -119,7 +119,7 @@ public final class QuorumRoom {
    * One full disk stops nobody while a quorum works without it. A cap holds on every node.
    *
    * @param expected the least size of the group; members that are not known yet count as having
-   *     room
+   *     space
    */
   static Optional<String> decide(
       Map<String, Shortage> shortages,

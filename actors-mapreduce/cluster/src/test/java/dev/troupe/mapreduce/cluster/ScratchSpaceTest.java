@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 @Tag("cluster")
-class ScratchRoomTest {
+class ScratchSpaceTest {
   private static TroupeCluster cluster;
   private static MapReduceNode jobs;
 

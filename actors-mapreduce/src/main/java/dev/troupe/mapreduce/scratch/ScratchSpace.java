@@ -1,12 +1,12 @@
 package dev.troupe.mapreduce.scratch;
 
-/** The room that jobs have on a local disk. All methods may block. */
-public interface ScratchRoom {
+/** The space that jobs have on a local disk. All methods may block. */
+public interface ScratchSpace {
 
   /** The bytes by which their files may grow; negative if they have too many. Must be cheap. */
   long measure();
 
-  /** Measures the room after it has counted the files anew. */
+  /** Measures the space after it has counted the files anew. */
   default long recount() {
     return measure();
   }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A file as large as the running copies. A stop's checkpoints take their room from it, so they fit
+ * A file as large as the running copies. A stop's checkpoints take their space from it, so they fit
  * whoever has filled the disk. Calls that change it block.
  */
-final class StopRoom {
+final class ReservedSpace {
   static final String FILE = "stop-room";
 
   private static final int PIECE_BYTES = 1 << 20;
@@ -22,7 +22,7 @@ final class StopRoom {
   private volatile boolean isStopping;
   private volatile Optional<String> problem = Optional.empty();
 
-  StopRoom(Path folder, DiskAccount account) {
+  ReservedSpace(Path folder, DiskAccount account) {
     this.file = folder.resolve(FILE);
     this.account = account;
   }
@@ -68,7 +68,7 @@ final class StopRoom {
     isStopping = true;
   }
 
-  /** Frees room for so many bytes of a stop's checkpoint, or fails if they must not be written. */
+  /** Frees space for so many bytes of a stop's checkpoint, or fails if they must not be written. */
   synchronized void spend(int bytes) throws IOException {
     long held = held();
     if (held < bytes && !isStopping) {

@@ -2,7 +2,7 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
-import dev.troupe.cluster.QuorumRoom;
+import dev.troupe.cluster.QuorumSpace;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import java.io.UncheckedIOException;
@@ -14,25 +14,25 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
-/** Holds a node's segments to its disk budget, and gives the room of erased pages back. */
-final class VolumeRoom {
+/** Holds a node's segments to its disk budget, and gives the space of erased pages back. */
+final class VolumeSpace {
   private final Path folder;
   private final VolumeSettings settings;
   private final DiskAccount account;
-  private final QuorumRoom quorum;
+  private final QuorumSpace quorum;
   private final Executor blocking;
   private volatile RocksStore store;
   private long erasedAtLastCount;
   private CompletableFuture<Void> compaction = CompletableFuture.completedFuture(null);
 
-  VolumeRoom(ClusterNode node, String role, VolumeSettings settings) {
+  VolumeSpace(ClusterNode node, String role, VolumeSettings settings) {
     this.settings = settings;
     folder = node.folder(role).resolve("pages");
     blocking = node.diskJobs();
     account = DiskBudget.of(node.system()).forData(role, folder, settings.keptFree());
     Predicate<Directory.Node> runsIt = other -> other.roles().contains(role);
     // Writes can do without two of a group's six segments (§2.1).
-    quorum = new QuorumRoom(node, role, () -> List.of(runsIt), nodes -> Math.min(2, nodes / 3));
+    quorum = new QuorumSpace(node, role, () -> List.of(runsIt), nodes -> Math.min(2, nodes / 3));
     quorum.report(account, runsIt);
     account.afterEachCount(this::reclaim);
   }
@@ -46,12 +46,12 @@ final class VolumeRoom {
   }
 
   /**
-   * The room for deletions is open only while the writer refuses growth. A node that is full alone
+   * The space for deletions is open only while the writer refuses growth. A node that is full alone
    * takes the commits that are under way, and then falls behind.
    */
   private boolean takesRedo() {
     return account.measure() > 0
-        || (account.roomToShrink() > 0
+        || (account.spaceToShrink() > 0
             && (refusal().isPresent() || account.aboveFloor() > -settings.keptFree() / 4));
   }
 
@@ -75,7 +75,7 @@ final class VolumeRoom {
     try {
       store.compact();
     } catch (UncheckedIOException e) {
-      LoggerFactory.getLogger(VolumeRoom.class)
+      LoggerFactory.getLogger(VolumeSpace.class)
           .warn("Aurora could not compact its pages: {}", e.getMessage());
     }
   }

@@ -10,13 +10,13 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class HeapRoomTest {
+class HeapCapacityTest {
   private static final int FILES = 1_000;
 
   private Metadata state = Metadata.EMPTY;
 
-  private static HeapRoom room(boolean allAuto) {
-    return new HeapRoom(
+  private static HeapCapacity space(boolean allAuto) {
+    return new HeapCapacity(
         GfsSettings.of(ConfigFactory.load()),
         new Peers() {
 
@@ -33,7 +33,7 @@ class HeapRoomTest {
   }
 
   /** Returns how many packed files the master takes. */
-  private int fill(HeapRoom room) {
+  private int fill(HeapCapacity space) {
     long pack = state.nextFileId();
     state = state.after(new GfsEvent.PackOpened(pack, 1 << 20, 3, false), 1);
     state = state.after(new GfsEvent.ChunkAdded(pack, state.nextHandle()), 1);
@@ -43,7 +43,7 @@ class HeapRoomTest {
           List.of(
               new GfsEvent.DraftPacked(id, 1 << 20, new PackRange(pack, count, 1)),
               new GfsEvent.Published(id, "/" + count, 1));
-      if (room.refusal(state, 1, events).isPresent()) {
+      if (space.refusal(state, 1, events).isPresent()) {
         return count;
       }
       events.forEach(event -> state = state.after(event, 1));
@@ -52,14 +52,14 @@ class HeapRoomTest {
 
   @Test
   void packedFilesTakeTheHeapOfTheReplicasThatTheySave() {
-    HeapRoom room = room(true);
-    assertThat(fill(room)).isBetween(4_595, FILES * (150 + 541) / 150);
-    assertThat(room.isFull(state)).isTrue();
-    assertThat(room.refusalOfChunk(state, 1)).isPresent();
+    HeapCapacity space = space(true);
+    assertThat(fill(space)).isBetween(4_595, FILES * (150 + 541) / 150);
+    assertThat(space.isFull(state)).isTrue();
+    assertThat(space.refusalOfChunk(state, 1)).isPresent();
   }
 
   @Test
   void aVotersNumberHoldsForPackedFilesToo() {
-    assertThat(fill(room(false))).isBetween(FILES - 2, FILES);
+    assertThat(fill(space(false))).isBetween(FILES - 2, FILES);
   }
 }

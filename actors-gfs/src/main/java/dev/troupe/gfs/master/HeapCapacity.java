@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Limits the metadata to the master's heap, which holds all of them (§2.6.1). */
-final class HeapRoom {
+final class HeapCapacity {
 
   /** What the master takes to know where a chunk's replicas are. */
   private static final long LOCATION_BYTES = 24;
@@ -25,7 +25,7 @@ final class HeapRoom {
   private static final double SHORT = 0.9;
 
   /** A backup leaves the rest to the writers. */
-  private static final double MOST_WITH_BACKUP = 0.95;
+  private static final double MAX_WITH_BACKUP = 0.95;
 
   private final int ownFiles;
   private final boolean followsHeap;
@@ -33,7 +33,7 @@ final class HeapRoom {
   private int files;
   private boolean allFollowHeaps;
 
-  HeapRoom(GfsSettings settings, Peers peers) {
+  HeapCapacity(GfsSettings settings, Peers peers) {
     this.ownFiles = settings.master().files();
     this.followsHeap = settings.names().filesFollowHeap();
     this.peers = peers;
@@ -49,15 +49,15 @@ final class HeapRoom {
   /** Why these events cannot happen; empty if they can. */
   Optional<Refused> refusal(Metadata state, long id, List<GfsEvent> events) {
     long more = events.stream().mapToLong(event -> namesMade(state.names(), event)).sum();
-    if (events.stream().anyMatch(HeapRoom::isBackup)
-        && exceeds(state, state.names().size() + more, MOST_WITH_BACKUP)) {
+    if (events.stream().anyMatch(HeapCapacity::isBackup)
+        && exceeds(state, state.names().size() + more, MAX_WITH_BACKUP)) {
       // Unlike NO_ROOM, this is not asked again: the backup goes on without a snapshot.
       String why =
           "the master has too little room for a copy of the names; see troupe.gfs.master.files";
       return Optional.of(new Refused(id, Refusal.FAILED, why));
     }
     return more > 0
-        ? refusal(state, id, state.names().size() + more, mostNames(state), "files and folders")
+        ? refusal(state, id, state.names().size() + more, maxNames(state), "files and folders")
         : Optional.empty();
   }
 
@@ -84,18 +84,18 @@ final class HeapRoom {
   }
 
   boolean isFull(Metadata state) {
-    return state.names().size() >= mostNames(state)
-        || state.chunks().size() >= mostChunks(state)
+    return state.names().size() >= maxNames(state)
+        || state.chunks().size() >= maxChunks(state)
         || isAbove(state, 1);
   }
 
   /** Why there cannot be one more chunk; empty if there can. */
   Optional<Refused> refusalOfChunk(Metadata state, long id) {
-    return refusal(state, id, state.chunks().size() + 1L, mostChunks(state), "chunks");
+    return refusal(state, id, state.chunks().size() + 1L, maxChunks(state), "chunks");
   }
 
   /**
-   * Whether less than a tenth of the room is left. A backup's snapshot does not count, since it
+   * Whether less than a tenth of the space is left. A backup's snapshot does not count, since it
    * soon goes. Nor do the names that it then leaves to be forgotten, unless there are more of those
    * than a backup can leave.
    */
@@ -108,7 +108,7 @@ final class HeapRoom {
             - ofBackups;
     return state.chunks().size() > files * SHORT
         || exceeds(state, lasting, SHORT)
-        || (ofBackups == 0 && exceeds(state, names.size(), MOST_WITH_BACKUP));
+        || (ofBackups == 0 && exceeds(state, names.size(), MAX_WITH_BACKUP));
   }
 
   static long namesOfBackups(Namespace names) {
@@ -126,22 +126,22 @@ final class HeapRoom {
     return tree.files() + tree.folders();
   }
 
-  /** Whether so many names, of the present mean size, take more than this part of the room. */
+  /** Whether so many names, of the present mean size, take more than this part of the space. */
   private boolean exceeds(Metadata state, long names, double part) {
-    return names > mostNames(state) * part
+    return names > maxNames(state) * part
         || isAbove(state, part * (state.names().size() + 1) / (names + 1));
   }
 
-  private Optional<Refused> refusal(Metadata state, long id, long count, int most, String what) {
+  private Optional<Refused> refusal(Metadata state, long id, long count, int max, String what) {
     String why;
-    if (count > most) {
+    if (count > max) {
       String limit =
           files < ownFiles
               ? "the voter with the smallest heap allows; see troupe.gfs.master.files"
               : !followsHeap
                   ? "troupe.gfs.master.files allows"
                   : "its heap allows; see troupe.gfs.master.files";
-      why = String.format(Locale.ROOT, "the master has %,d %s, as many as %s", most, what, limit);
+      why = String.format(Locale.ROOT, "the master has %,d %s, as many as %s", max, what, limit);
     } else if (isAbove(state, 1)) {
       why = "the names fill the master's share of its heap; see troupe.gfs.master.files";
     } else {
@@ -162,17 +162,17 @@ final class HeapRoom {
     return allFollowHeaps && state.names().packs().size() > 0;
   }
 
-  private int mostNames(Metadata state) {
+  private int maxNames(Metadata state) {
     return sharesHeap(state) ? HeapRules.namesBeside(files, state.chunks().size()) : files;
   }
 
-  private int mostChunks(Metadata state) {
+  private int maxChunks(Metadata state) {
     return sharesHeap(state) ? HeapRules.chunksBeside(files, state.names().size()) : files;
   }
 
   /** Long names and snapshots take more than the count shows. */
   private boolean isAbove(Metadata state, double part) {
     long bytes = state.names().tables().heapBytes() + state.chunks().size() * LOCATION_BYTES;
-    return followsHeap && bytes > part * mostNames(state) * GfsSettings.Master.FILE_BYTES;
+    return followsHeap && bytes > part * maxNames(state) * GfsSettings.Master.FILE_BYTES;
   }
 }

@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.cluster;
 
 import dev.troupe.journal.budget.DiskAccount;
-import dev.troupe.mapreduce.scratch.ScratchRoom;
+import dev.troupe.mapreduce.scratch.ScratchSpace;
 
-/** The room that the node's disk budget leaves to jobs. */
-record AccountRoom(DiskAccount account) implements ScratchRoom {
+/** The space that the node's disk budget leaves to jobs. */
+record AccountSpace(DiskAccount account) implements ScratchSpace {
 
   /** Counts an inode as bytes, so that the guard looks more often as they run out. */
   private static final long INODE_BYTES = 64 << 10;
@@ -25,7 +25,7 @@ record AccountRoom(DiskAccount account) implements ScratchRoom {
   }
 
   private long withinInodes(long bytes) {
-    long inodes = account.roomInInodes().orElse(Long.MAX_VALUE);
+    long inodes = account.spaceInInodes().orElse(Long.MAX_VALUE);
     return inodes < bytes / INODE_BYTES ? Math.min(bytes, inodes * INODE_BYTES) : bytes;
   }
 

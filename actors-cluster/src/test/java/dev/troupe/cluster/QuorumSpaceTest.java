@@ -2,7 +2,7 @@ package dev.troupe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cluster.QuorumRoom.Shortage;
+import dev.troupe.cluster.QuorumSpace.Shortage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class QuorumRoomTest {
+class QuorumSpaceTest {
   private static Optional<String> ofThree(String away, boolean capped, String... shortNodes) {
     List<Directory.Node> holders =
         Stream.of("n1", "n2", "n3")
@@ -19,15 +19,15 @@ class QuorumRoomTest {
             .toList();
     Map<String, Shortage> shortages = new TreeMap<>();
     Stream.of(shortNodes).forEach(name -> shortages.put(name, new Shortage(name, "why", capped)));
-    return QuorumRoom.decide(shortages, holders, 0, QuorumRoom::minority);
+    return QuorumSpace.decide(shortages, holders, 0, QuorumSpace::minority);
   }
 
   @Test
   void aShortNodeThatDoesNotSeeItsPeersYetRefusesNothing() {
     var alone = List.of(new Directory.Node("n3", new TreeSet<>(), "", 0, true, null));
     var shortages = Map.of("n3", new Shortage("n3", "why", false));
-    assertThat(QuorumRoom.decide(shortages, alone, 3, QuorumRoom::minority)).isEmpty();
-    assertThat(QuorumRoom.decide(shortages, alone, 1, QuorumRoom::minority)).isPresent();
+    assertThat(QuorumSpace.decide(shortages, alone, 3, QuorumSpace::minority)).isEmpty();
+    assertThat(QuorumSpace.decide(shortages, alone, 1, QuorumSpace::minority)).isPresent();
   }
 
   @Test

@@ -3,16 +3,16 @@ package dev.troupe.mapreduce.scratch;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Tells one life of a worker about the room on its disk. No method blocks. */
-public interface RoomWatch {
+/** Tells one incarnation of a worker about the space on its disk. No method blocks. */
+public interface SpaceWatch {
 
   /** Starts a watch, which calls the listener on any thread. */
   @FunctionalInterface
   interface Starter {
-    RoomWatch start(Consumer<News> listener);
+    SpaceWatch start(Consumer<News> listener);
   }
 
-  /** A change of the room. */
+  /** A change of the space. */
   sealed interface News {}
 
   /** Attempts may start. */
