@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Attempt implements Transaction {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
+  private static final Logger LOG = LoggerFactory.getLogger("dev.troupe.tx.Transactions");
 
   /** The part of one participant. A value of null deletes. */
   private static final class Part {

@@ -26,7 +26,8 @@ final class ClusterHost implements TxHost {
     this.routes = new MemberRoutes(node);
     SiteNetwork network = new SiteNetwork(node.network(), routes::send, hints);
     this.setup =
-        new TxSetup(settings, network, NodeClock.system(), new SecureRandom(), TxNode.COORDINATOR);
+        new TxSetup(
+            settings, network, NodeClock.system(), new SecureRandom(), MemberRoutes.COORDINATOR);
     this.sites =
         new LocalSites(
             system,
@@ -48,12 +49,13 @@ final class ClusterHost implements TxHost {
   @Override
   public void host(Site site, Function<TxSetup, Behavior<SiteCommand>> behavior) {
     node.masters()
-        .host(TxNode.ROLE, Site.actor(site.name()), ReplicatedSite.confirmed(setup, behavior));
+        .host(
+            MemberRoutes.ROLE, Site.actor(site.name()), ReplicatedSite.confirmed(setup, behavior));
   }
 
   @Override
   public void announce() {
-    node.announce(TxNode.ROLE);
+    node.announce(MemberRoutes.ROLE);
   }
 
   @Override

@@ -35,13 +35,13 @@ import java.util.TreeMap;
  * <p>No decision leaves before it is in the journal: {@link SiteLog} holds it back.
  */
 abstract sealed class CoordinatorTransaction {
-  final Coordinator me;
+  final TransactionCoordinator me;
   final SiteLog<CoordinatorState> log;
 
   private final ResendBackoff backoff = new ResendBackoff();
   private long lastSent;
 
-  private CoordinatorTransaction(Coordinator me) {
+  private CoordinatorTransaction(TransactionCoordinator me) {
     this.me = me;
     this.log = me.log;
     this.lastSent = log.setup.now();
@@ -56,7 +56,7 @@ abstract sealed class CoordinatorTransaction {
 
   /** The transaction has not begun, or the coordinator has forgotten it or lost it in a crash. */
   static final class Unknown extends CoordinatorTransaction {
-    Unknown(Coordinator me) {
+    Unknown(TransactionCoordinator me) {
       super(me);
     }
 
@@ -77,7 +77,7 @@ abstract sealed class CoordinatorTransaction {
     private final Ticket ticket;
     private final long deadline;
 
-    private Collecting(Coordinator me, Ticket ticket) {
+    private Collecting(TransactionCoordinator me, Ticket ticket) {
       super(me);
       this.ticket = ticket;
       this.deadline = log.setup.after(log.setup.settings().voteTimeout());
@@ -125,7 +125,7 @@ abstract sealed class CoordinatorTransaction {
 
     private boolean awaitsKey;
 
-    private Preparing(Coordinator me, Decide request) {
+    private Preparing(TransactionCoordinator me, Decide request) {
       super(me);
       this.awaitsKey = request.keyed() != null;
       this.request = request;
@@ -268,7 +268,7 @@ abstract sealed class CoordinatorTransaction {
     final List<Site> awaited;
     private final long sinceMillis;
 
-    private Decided(Coordinator me, TxId id, List<Site> awaited, long sinceMillis) {
+    private Decided(TransactionCoordinator me, TxId id, List<Site> awaited, long sinceMillis) {
       super(me);
       this.id = id;
       this.awaited = new ArrayList<>(awaited);
@@ -302,7 +302,7 @@ abstract sealed class CoordinatorTransaction {
   static final class Committed extends Decided {
     private final Map<String, Long> receipts;
 
-    Committed(Coordinator me, TxEvent.Committed decision) {
+    Committed(TransactionCoordinator me, TxEvent.Committed decision) {
       super(me, decision.id(), decision.participants(), decision.sinceMillis());
       this.receipts = decision.receipts();
     }
@@ -339,7 +339,7 @@ abstract sealed class CoordinatorTransaction {
 
   /** The coordinator waits only for entities. Other participants that miss the Abort inquire. */
   static final class Aborted extends Decided {
-    Aborted(Coordinator me, Asked asked) {
+    Aborted(TransactionCoordinator me, Asked asked) {
       super(me, asked.id(), asked.entities(), asked.sinceMillis());
     }
 

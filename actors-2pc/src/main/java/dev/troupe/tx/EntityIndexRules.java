@@ -1,6 +1,5 @@
 package dev.troupe.tx;
 
-import dev.troupe.kryo.KryoMessage;
 import dev.troupe.replicated.index.Annex;
 import dev.troupe.replicated.index.Annex.Row;
 import dev.troupe.replicated.index.Annex.StreamUpdate;
@@ -13,19 +12,14 @@ import java.util.TreeSet;
 
 /** Decides what an entity's write does to its stream, to its timers' rows, and to its feed. */
 final class EntityIndexRules {
-  /**
-   * Stands beside an entity's stream, and in the row of each of its timers.
-   *
-   * @param exists null while a vote puts that in doubt
-   */
-  record Label(String entityId, Boolean exists) implements KryoMessage {}
 
   private EntityIndexRules() {}
 
   static Annex ofVote(EntityState state, EntityVoted vote) {
     boolean exists = state.committed() != null;
-    Label label =
-        new Label(vote.next().entityId(), exists == (vote.next().state() != null) ? exists : null);
+    EntityLabel label =
+        new EntityLabel(
+            vote.next().entityId(), exists == (vote.next().state() != null) ? exists : null);
     return new Annex(
         new StreamUpdate(vote.generation(), 0, Indexes.bytes(label)), List.of(), List.of());
   }
@@ -35,7 +29,7 @@ final class EntityIndexRules {
     EntityVoted vote = state.pending();
     EntityContent before = state.content(vote.next().entityId());
     EntityContent after = commit ? vote.next() : before;
-    byte[] label = Indexes.bytes(new Label(after.entityId(), after.state() != null));
+    byte[] label = Indexes.bytes(new EntityLabel(after.entityId(), after.state() != null));
 
     List<Row> rows = new ArrayList<>();
     Set<String> old = timerRows(entity, before);
@@ -48,7 +42,7 @@ final class EntityIndexRules {
       entries.add(
           indexes.entry(
               Feed.ofEntities(entity.name()),
-              new Feed.Stored(vote.id(), after.entityId(), after.state(), null)));
+              new StoredChange(vote.id(), after.entityId(), after.state(), null)));
     }
     return new Annex(
         new StreamUpdate(

@@ -3,7 +3,6 @@ package dev.troupe.tx;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.replicated.index.Listing;
-import dev.troupe.tx.EntityIndexRules.Label;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,8 @@ record EntityListing(Entities<?, ?> entities, String type, Transactions client) 
 
     for (Listing.Item stream : streams.items()) {
       String key = stream.key().substring(prefixLength);
-      Label label = stream.value() == null ? null : Indexes.read(Label.class, stream.value());
+      EntityLabel label =
+          stream.value() == null ? null : Indexes.read(EntityLabel.class, stream.value());
       if (label != null && label.exists() != null) {
         ids.add(completedFuture(Optional.of(label.entityId()).filter(any -> label.exists())));
       } else {

@@ -2,8 +2,6 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.kryo.Growing;
-import dev.troupe.kryo.KryoMessage;
 import dev.troupe.replicated.index.FeedPage;
 import java.time.Instant;
 import java.util.List;
@@ -27,10 +25,6 @@ import org.apache.pekko.stream.javadsl.Source;
  * @param <S> an entity's state, or a row's value
  */
 public final class Feed<S> {
-  /** A change in the index. It has a state or a value, unless it deletes. */
-  @Growing
-  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-  record Stored(TxId transaction, String id, Payload state, byte[] value) implements KryoMessage {}
 
   /** The offset that a reader has reached, and that at which it ends. */
   private record Span(long after, long last) {}
@@ -40,9 +34,9 @@ public final class Feed<S> {
   private final ActorSystem<?> system;
   private final Indexes indexes;
   private final String name;
-  private final Function<Stored, S> state;
+  private final Function<StoredChange, S> state;
 
-  Feed(ActorSystem<?> system, Indexes indexes, String name, Function<Stored, S> state) {
+  Feed(ActorSystem<?> system, Indexes indexes, String name, Function<StoredChange, S> state) {
     this.system = system;
     this.indexes = indexes;
     this.name = name;
@@ -129,7 +123,7 @@ public final class Feed<S> {
   }
 
   private FeedEntry<S> entryOf(FeedPage.Item item) {
-    Stored change = Indexes.read(Stored.class, item.bytes());
+    StoredChange change = Indexes.read(StoredChange.class, item.bytes());
     return new FeedEntry<>(
         Offset.sequence(item.offset()),
         change.id(),

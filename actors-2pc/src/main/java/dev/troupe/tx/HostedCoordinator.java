@@ -34,12 +34,16 @@ public final class HostedCoordinator {
     TxSettings settings = TxSettings.of(system.settings().config()).on(MastersJournal.of(system));
     TxSetup setup =
         new TxSetup(
-            settings, node.network(), NodeClock.system(), new SecureRandom(), TxNode.COORDINATOR);
+            settings,
+            node.network(),
+            NodeClock.system(),
+            new SecureRandom(),
+            MemberRoutes.COORDINATOR);
     this.actors =
         node.masters()
             .host(
                 MASTERS_ROLE,
-                Site.actor(TxNode.COORDINATOR.name()),
+                Site.actor(MemberRoutes.COORDINATOR.name()),
                 ReplicatedSite.confirmed(setup, Coordinator::create));
     this.client =
         Transactions.connect(
@@ -70,7 +74,7 @@ public final class HostedCoordinator {
   /** Asks the coordinator, wherever it is. */
   public CompletionStage<Backlog> backlog() {
     return client
-        .list(TxNode.COORDINATOR)
+        .list(MemberRoutes.COORDINATOR)
         .thenApply(listed -> new Backlog(listed.all(), listed.heuristics()));
   }
 }

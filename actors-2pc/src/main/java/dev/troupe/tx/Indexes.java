@@ -72,7 +72,7 @@ final class Indexes {
   }
 
   /** The entry of a feed. With feeds off it is a gap, so that no reader misses it silently. */
-  Annex.Entry entry(String feed, Feed.Stored change) {
+  Annex.Entry entry(String feed, StoredChange change) {
     return new Annex.Entry(feed, settings.keepFeed().isZero() ? null : bytes(change));
   }
 }

@@ -20,6 +20,11 @@ import java.util.function.BiConsumer;
  * journal keeps of them holds when any of these change.
  */
 final class MemberRoutes {
+
+  static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
+
+  static final String ROLE = "tx";
+
   /** No node can have this name. */
   private static final String MASTERS = "@masters";
 
@@ -67,7 +72,7 @@ final class MemberRoutes {
               .formatted(node.name(), entity.name());
       node.network()
           .send(
-              node.address(Site.actor(TxNode.COORDINATOR.name())),
+              node.address(Site.actor(COORDINATOR.name())),
               new No(ask.id(), entity.id(), new Refused(Reason.UNAVAILABLE, why)));
     }
   }
@@ -75,7 +80,7 @@ final class MemberRoutes {
   /** The leader alone while it seems alive; else the voters, too, of which one may lead by now. */
   private Set<String> mayHaveMasters() {
     Map<String, Directory.Node> members = directory.nodes();
-    Optional<Directory.Node> leader = node.masters().node(TxNode.ROLE).map(members::get);
+    Optional<Directory.Node> leader = node.masters().node(ROLE).map(members::get);
     if (leader.filter(Directory.Node::reachable).isPresent()) {
       return Set.of(leader.get().name());
     }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * commits, so a process says nothing to the coordinator under its name without the lease.
  */
 final class NameLease implements Hints {
-  private static final Logger LOG = LoggerFactory.getLogger(TxApplication.class);
+  private static final Logger LOG = LoggerFactory.getLogger("dev.troupe.tx.TxApplication");
   private static final Duration RENEWAL = Duration.ofSeconds(1);
 
   /** A holder that is heard for so long after our first claim is neither dead nor stopping. */

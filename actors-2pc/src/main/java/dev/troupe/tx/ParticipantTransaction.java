@@ -41,19 +41,19 @@ import org.slf4j.LoggerFactory;
  * <p>No vote or outcome leaves before it is in the journal: {@link SiteLog} holds it back.
  */
 abstract sealed class ParticipantTransaction {
-  private static final Logger LOG = LoggerFactory.getLogger(Participant.class);
+  private static final Logger LOG = LoggerFactory.getLogger("dev.troupe.tx.Participant");
 
-  final Participant me;
+  final TableParticipant me;
   final SiteLog<ParticipantState> log;
 
-  private ParticipantTransaction(Participant me) {
+  private ParticipantTransaction(TableParticipant me) {
     this.me = me;
     this.log = me.log;
   }
 
   /** The transaction has not begun here, has ended, or was lost in a crash before its vote. */
   static final class Unknown extends ParticipantTransaction {
-    Unknown(Participant me) {
+    Unknown(TableParticipant me) {
       super(me);
     }
 
@@ -79,7 +79,7 @@ abstract sealed class ParticipantTransaction {
     /** Each range has the version that was first read. */
     private final Map<KeyRange, Long> reads = new LinkedHashMap<>();
 
-    private Working(Participant me, TxId id, Address client) {
+    private Working(TableParticipant me, TxId id, Address client) {
       super(me);
       this.id = id;
       this.ticket = log.nextTicket();
@@ -180,7 +180,7 @@ abstract sealed class ParticipantTransaction {
   static final class Prepared extends ParticipantTransaction {
     private final TxEvent.Prepared vote;
 
-    Prepared(Participant me, TxEvent.Prepared vote) {
+    Prepared(TableParticipant me, TxEvent.Prepared vote) {
       super(me);
       this.vote = vote;
     }
@@ -252,13 +252,13 @@ abstract sealed class ParticipantTransaction {
     final boolean byOperator;
     private final TxId id;
 
-    private Decided(Participant me, TxId id, boolean byOperator) {
+    private Decided(TableParticipant me, TxId id, boolean byOperator) {
       super(me);
       this.id = id;
       this.byOperator = byOperator;
     }
 
-    static Decided of(Participant me, TxId id, boolean commit, boolean byOperator) {
+    static Decided of(TableParticipant me, TxId id, boolean commit, boolean byOperator) {
       return commit ? new Committed(me, id, byOperator) : new Aborted(me, id, byOperator);
     }
 
@@ -285,7 +285,7 @@ abstract sealed class ParticipantTransaction {
 
   /** The writes are in the rows. */
   static final class Committed extends Decided {
-    private Committed(Participant me, TxId id, boolean byOperator) {
+    private Committed(TableParticipant me, TxId id, boolean byOperator) {
       super(me, id, byOperator);
     }
 
@@ -297,7 +297,7 @@ abstract sealed class ParticipantTransaction {
 
   /** The rows are as they were. */
   static final class Aborted extends Decided {
-    private Aborted(Participant me, TxId id, boolean byOperator) {
+    private Aborted(TableParticipant me, TxId id, boolean byOperator) {
       super(me, id, byOperator);
     }
 

@@ -30,17 +30,17 @@ import java.util.concurrent.CompletionStage;
  * </pre>
  */
 abstract sealed class ResourceTransaction {
-  final ResourceParticipant me;
+  final ResourceManager me;
   final TxId id;
 
-  private ResourceTransaction(ResourceParticipant me, TxId id) {
+  private ResourceTransaction(ResourceManager me, TxId id) {
     this.me = me;
     this.id = id;
   }
 
   /** The transaction has not begun here, has ended, or was lost in a crash. */
   static final class Unknown extends ResourceTransaction {
-    Unknown(ResourceParticipant me, TxId id) {
+    Unknown(ResourceManager me, TxId id) {
       super(me, id);
     }
 
@@ -67,7 +67,7 @@ abstract sealed class ResourceTransaction {
     /** Null unless an operator has decided. */
     Resolution guess;
 
-    private Open(ResourceParticipant me, TxId id, BranchXid found) {
+    private Open(ResourceManager me, TxId id, BranchXid found) {
       super(me, id);
       this.ticket = new Ticket(me.setup.random().nextLong(), 0);
       this.found = found;
@@ -102,7 +102,7 @@ abstract sealed class ResourceTransaction {
     private final Address client;
     private final long since;
 
-    Working(ResourceParticipant me, TxId id, Address client) {
+    Working(ResourceManager me, TxId id, Address client) {
       super(me, id, null);
       this.client = client;
       this.since = me.setup.now();
@@ -163,7 +163,7 @@ abstract sealed class ResourceTransaction {
     private final long sinceMillis;
 
     /** For a branch that an earlier incarnation has prepared. */
-    Prepared(ResourceParticipant me, TxId id, BranchXid found) {
+    Prepared(ResourceManager me, TxId id, BranchXid found) {
       super(me, id, found);
       this.sinceMillis = id.bornMillis();
     }

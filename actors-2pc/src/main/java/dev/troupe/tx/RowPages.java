@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Cuts the rows of a table's range into pages. */
 final class RowPages {
@@ -48,7 +49,7 @@ final class RowPages {
   static Page<SortedMap<String, byte[]>> of(
       Granted granted, SortedMap<String, byte[]> own, int limit) {
     String next = granted.next();
-    SortedMap<String, byte[]> rows = SiteCalls.copy(granted.rows());
+    SortedMap<String, byte[]> rows = copy(granted.rows());
     (next == null ? own : own.headMap(next))
         .forEach(
             (key, value) -> rows.compute(key, (same, old) -> value == null ? null : value.clone()));
@@ -57,5 +58,12 @@ final class RowPages {
       rows.remove(next);
     }
     return new Page<>(rows, Optional.ofNullable(next));
+  }
+
+  /** A participant of this process shows its own arrays. */
+  static SortedMap<String, byte[]> copy(Map<String, byte[]> rows) {
+    SortedMap<String, byte[]> copy = new TreeMap<>();
+    rows.forEach((key, value) -> copy.put(key, value.clone()));
+    return copy;
   }
 }

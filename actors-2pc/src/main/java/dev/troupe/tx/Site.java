@@ -57,7 +57,7 @@ public record Site(String name, List<Address> hosts) implements KryoMessage {
   }
 
   /** Only the host on which it runs has a receiver. */
-  void send(Network network, TxMessage message) {
+  void send(Network network, KryoMessage message) {
     hosts.forEach(host -> network.send(host, message));
   }
 }

@@ -4,9 +4,6 @@ import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Request;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -34,12 +31,5 @@ record SiteCalls(TxSetup setup, ActorRef<TxClient.Command> client, Executor exec
 
   long wholeTime() {
     return setup.after(setup.settings().timeLimit());
-  }
-
-  /** A participant of this process shows its own arrays. */
-  static SortedMap<String, byte[]> copy(Map<String, byte[]> rows) {
-    SortedMap<String, byte[]> copy = new TreeMap<>();
-    rows.forEach((key, value) -> copy.put(key, value.clone()));
-    return copy;
   }
 }

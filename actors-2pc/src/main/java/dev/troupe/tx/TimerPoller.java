@@ -1,7 +1,6 @@
 package dev.troupe.tx;
 
 import dev.troupe.replicated.index.Listing;
-import dev.troupe.tx.EntityIndexRules.Label;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -131,7 +130,7 @@ final class TimerPoller extends AbstractBehavior<TimerPoller.Command> {
       if (firing.add(row.key())) {
         getContext()
             .pipeToSelf(
-                timer.fire(Indexes.read(Label.class, row.value()).entityId()),
+                timer.fire(Indexes.read(EntityLabel.class, row.value()).entityId()),
                 (done, failure) -> new Fired(row.key()));
       }
     }

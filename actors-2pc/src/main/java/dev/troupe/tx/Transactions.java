@@ -286,7 +286,7 @@ public final class Transactions {
 
   /** A request that is late tells which site is, so the body's own limit comes after that. */
   private Duration margin() {
-    return TxClient.longestPause(setup).multipliedBy(2);
+    return setup.settings().longestPause().multipliedBy(2);
   }
 
   private <T> CompletionStage<T> within(

@@ -79,7 +79,7 @@ public final class TxApplication {
     TxSettings settings = TxSettings.of(config);
     Site coordinator =
         new Site(
-            TxNode.COORDINATOR.name(),
+            MemberRoutes.COORDINATOR.name(),
             voters.stream().map(TxApplication::address).distinct().toList());
     String named = AT_THE_NETWORK + self.name();
     DataLane lane = open(system, new LaneSettings(named, self.listen(), self.tls()));

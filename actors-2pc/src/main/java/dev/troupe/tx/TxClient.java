@@ -55,9 +55,6 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   /** A request that was sent so often since a time, and when to send it again. */
   private record Open(Ask ask, int sent, long since, long due) {}
 
-  /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
-  private static final int MAX_INTERVALS = 5;
-
   /** Further ones are only in the log. */
   private static final int MAX_REPORTS = 1024;
 
@@ -78,7 +75,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     super(context);
     this.timers = timers;
     this.setup = setup;
-    this.roundTrip = new RoundTripTime(longestPause(setup));
+    this.roundTrip = new RoundTripTime(setup.settings().longestPause());
     ActorRef<TxMessage> ear = context.messageAdapter(TxMessage.class, Heard::new);
     this.self = setup.network().register(Site.actor(name), TxMessage.class, ear);
     this.reporter = Site.at(name, self);
@@ -87,11 +84,6 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   static Behavior<Command> create(TxSetup setup, String name) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new TxClient(context, timers, setup, name)));
-  }
-
-  /** By so much a request may outlast its deadline. */
-  static Duration longestPause(TxSetup setup) {
-    return setup.settings().resendInterval().multipliedBy(MAX_INTERVALS);
   }
 
   @Override
@@ -135,7 +127,9 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
       ask.answer().complete(silence(ask.site(), request));
     } else {
       ask.site().send(setup.network(), request);
-      long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MAX_INTERVALS);
+      long pause =
+          setup.settings().resendInterval().toNanos()
+              * Math.min(sent + 1, TxSettings.MAX_INTERVALS);
       Open waiting =
           new Open(
               ask, sent + 1, since, setup.now() + Math.max(pause, roundTrip.timeout().toNanos()));
@@ -196,7 +190,7 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   private Behavior<Command> report() {
     if (!reports.isEmpty()) {
       setup.coordinator().send(setup.network(), new Report(reports.peek(), reporter));
-      timers.startSingleTimer(Timer.REPORT, longestPause(setup));
+      timers.startSingleTimer(Timer.REPORT, setup.settings().longestPause());
     }
     return this;
   }

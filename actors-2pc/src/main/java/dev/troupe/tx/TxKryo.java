@@ -83,7 +83,7 @@ public final class TxKryo implements KryoModule {
     table.add(601, EntityContent.Timer.class);
     table.add(602, EntityOrder.class);
     table.add(603, EntityOrder.Kind.class);
-    table.add(604, EntityIndexRules.Label.class);
-    table.add(605, Feed.Stored.class);
+    table.add(604, EntityLabel.class);
+    table.add(605, StoredChange.class);
   }
 }

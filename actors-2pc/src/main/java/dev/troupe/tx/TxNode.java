@@ -19,8 +19,6 @@ import org.apache.pekko.actor.typed.Extension;
  * voter that leads the masters' group, so every voter calls {@link #get} at its start.
  */
 public final class TxNode implements Extension {
-  static final String ROLE = "tx";
-  static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
 
   private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::onCluster);
   private static final String TABLES = "troupe.tx.tables";
@@ -38,7 +36,7 @@ public final class TxNode implements Extension {
     this.tables = tables(system.settings().config());
     this.host = host;
     this.sites = host.sites();
-    host.host(COORDINATOR, Coordinator::create);
+    host.host(MemberRoutes.COORDINATOR, Coordinator::create);
     tables.values().forEach(table -> host.host(table, own -> Participant.create(own, table)));
     host.announce();
   }
@@ -69,7 +67,7 @@ public final class TxNode implements Extension {
 
   /** For {@link Transactions#inDoubt} and {@link Transactions#heuristicOutcomes}. */
   public Site coordinator() {
-    return COORDINATOR;
+    return MemberRoutes.COORDINATOR;
   }
 
   /**
@@ -94,7 +92,7 @@ public final class TxNode implements Extension {
   public Feed<byte[]> feed(String table) {
     host.openJournal();
     return new Feed<>(
-        system, transactions().indexes(), Feed.ofTable(table(table)), Feed.Stored::value);
+        system, transactions().indexes(), Feed.ofTable(table(table)), StoredChange::value);
   }
 
   /**
@@ -151,8 +149,9 @@ public final class TxNode implements Extension {
         throw new ConfigException.BadValue(TABLES, e.getMessage(), e);
       }
     }
-    if (all.containsKey(COORDINATOR.name())) {
-      throw new ConfigException.BadValue(TABLES, "no table may be called " + COORDINATOR.name());
+    if (all.containsKey(MemberRoutes.COORDINATOR.name())) {
+      throw new ConfigException.BadValue(
+          TABLES, "no table may be called " + MemberRoutes.COORDINATOR.name());
     }
     return all;
   }

@@ -28,6 +28,9 @@ public record TxSettings(
     String journalPlugin,
     String snapshotPlugin) {
 
+  /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
+  static final int MAX_INTERVALS = 5;
+
   /** How a participant keeps transactions apart (§12.2). */
   public enum Concurrency {
     LOCKING,
@@ -112,5 +115,10 @@ public record TxSettings(
     if (!good) {
       throw new ConfigException.BadValue(SECTION + key, "must be " + wanted);
     }
+  }
+
+  /** By so much a request may outlast its deadline. */
+  Duration longestPause() {
+    return resendInterval().multipliedBy(MAX_INTERVALS);
   }
 }

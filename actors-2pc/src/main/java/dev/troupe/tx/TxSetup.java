@@ -67,7 +67,7 @@ public record TxSetup(
    * so that a false one lets quick transactions through.
    */
   boolean seemsLost(Address process, long waitingSince) {
-    return hasPassed(TxClient.longestPause(this), waitingSince) && hints().suspects(process.node());
+    return hasPassed(settings().longestPause(), waitingSince) && hints().suspects(process.node());
   }
 
   long now() {

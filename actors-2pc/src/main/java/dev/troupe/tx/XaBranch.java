@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.transaction.xa.XAException;
@@ -7,6 +8,11 @@ import javax.transaction.xa.XAResource;
 
 /** One transaction in a database, which has a connection until it ends. Its methods block. */
 final class XaBranch {
+
+  /** Statements that run on the branch's connection. */
+  interface Work<T> {
+    T run(Connection connection) throws SQLException;
+  }
 
   private static final String ENDED_EARLY =
       "a stored function has committed or rolled back the branch before its end";
@@ -67,8 +73,7 @@ final class XaBranch {
     return receipt;
   }
 
-  synchronized <T> T run(boolean isFirst, XaDatabase.Statements<T> work)
-      throws SQLException, XAException {
+  synchronized <T> T run(boolean isFirst, Work<T> work) throws SQLException, XAException {
     if (!usable) {
       throw new TxException(
           TxException.Reason.REFUSED, xid.id() + " has failed or ended at " + xid.site());

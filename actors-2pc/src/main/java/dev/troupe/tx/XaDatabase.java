@@ -90,7 +90,7 @@ public final class XaDatabase implements Resource {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CompletableFuture<Void> earlier = lastStatements.put(id, ended);
     return (earlier != null ? earlier : CompletableFuture.<Void>completedFuture(null))
-        .thenCompose(free -> call(() -> branch(id).run(isFirst, statements)))
+        .thenCompose(free -> call(() -> branch(id).run(isFirst, statements::run)))
         .whenComplete(
             (result, failure) -> {
               lastStatements.remove(id, ended);

@@ -67,7 +67,7 @@ final class Shop {
   }
 
   Shop startCoordinator() {
-    system.systemActorOf(Coordinator.create(setup), "coordinator", Props.empty());
+    system.systemActorOf(TransactionCoordinator.create(setup), "coordinator", Props.empty());
     return this;
   }
 
@@ -82,7 +82,7 @@ final class Shop {
     TxSetup its = new TxSetup(own, lane, setup.clock(), setup.random(), setup.coordinator());
     participant =
         system.systemActorOf(
-            ResourceParticipant.create(its, ledger, new Wrapper()), "ledger", Props.empty());
+            ResourceManager.create(its, ledger, new Wrapper()), "ledger", Props.empty());
     return this;
   }
 
@@ -92,7 +92,7 @@ final class Shop {
         .scheduleWithFixedDelay(
             Duration.ZERO,
             Duration.ofMillis(20),
-            () -> participant.tell(new ResourceParticipant.RecoverAgain()),
+            () -> participant.tell(new ResourceManager.RecoverAgain()),
             system.executionContext());
   }
 

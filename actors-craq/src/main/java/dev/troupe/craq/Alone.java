@@ -13,7 +13,7 @@ final class Alone extends Member {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return committer.receives(builder.onMessage(Request.class, stay(sequencer::onRequest)));
   }
 

@@ -22,7 +22,7 @@ final class Calls {
     this.host = host;
   }
 
-  CompletableFuture<Answer> submit(Call.What what, ActorRef<Router.Input> router) {
+  CompletableFuture<Answer> submit(Call.What what, ActorRef<RouterInput> router) {
     Call call = admit(what);
     if (host.meters().waitingBytes.get() > host.settings().maxWaitingBytes()) {
       fail(call, Reason.OVERLOADED, "too many calls wait on this node");
@@ -32,7 +32,7 @@ final class Calls {
     if (closed) {
       close();
     } else if (!told.getAndSet(true)) {
-      router.tell(Router.Signal.SUBMITTED);
+      router.tell(RouterInput.Signal.SUBMITTED);
     }
     return call.answer;
   }
@@ -44,7 +44,7 @@ final class Calls {
   }
 
   /** Takes at most so many, so that a stream of calls keeps no answer waiting. */
-  void take(int max, Consumer<Call> route, ActorRef<Router.Input> router) {
+  void take(int max, Consumer<Call> route, ActorRef<RouterInput> router) {
     told.set(false);
     for (int taken = 0; taken < max; taken++) {
       Call call = submitted.poll();
@@ -54,7 +54,7 @@ final class Calls {
       route.accept(call);
     }
     if (!told.getAndSet(true)) {
-      router.tell(Router.Signal.SUBMITTED);
+      router.tell(RouterInput.Signal.SUBMITTED);
     }
   }
 

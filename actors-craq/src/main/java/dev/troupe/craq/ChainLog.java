@@ -6,9 +6,7 @@ import dev.troupe.craq.Journal.Appended;
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;
 import dev.troupe.craq.Write.Totals;
-import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoCodec;
-import dev.troupe.kryo.KryoMessage;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,27 +33,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ChainLog {
   /** A chain that is founded again begins above all its former numbers, which are tokens. */
   private static final int WRITES_PER_EPOCH_BITS = 40;
-
-  /**
-   * All but the items. After a crash the store may hold newer items than this. The journal then has
-   * their writes, so their keys are dirty until those are committed again.
-   *
-   * @param since that of the {@link Chain.Copy}
-   * @param truncations how often the copy has replaced offered writes
-   */
-  @Growing
-  record Saved(
-      long since,
-      long committed,
-      Totals totals,
-      List<Sessions.Saved> sessions,
-      List<Write> pending,
-      long truncations)
-      implements KryoMessage {
-    static Saved empty(long since, long committed) {
-      return new Saved(since, committed, Totals.NONE, List.of(), List.of(), 0);
-    }
-  }
 
   private record CallId(long session, long number) {
     CallId(Caller caller) {
@@ -93,10 +70,10 @@ final class ChainLog {
     this.store = store;
     this.codec = codec;
     this.pendingBytes = pendingBytes;
-    restore(Saved.empty(0, 0));
+    restore(SavedLog.empty(0, 0));
   }
 
-  void restore(Saved saved) {
+  void restore(SavedLog saved) {
     pendingBytes.addAndGet(-Write.size(List.copyOf(pending.values())));
     pending.clear();
     pendingCalls.clear();
@@ -335,8 +312,8 @@ final class ChainLog {
   }
 
   /** The state without what is pending, for a joiner, which has no whole copy yet. */
-  Saved start() {
-    return new Saved(0, committed, totals, sessions.save(), List.of(), 0);
+  SavedLog start() {
+    return new SavedLog(0, committed, totals, sessions.save(), List.of(), 0);
   }
 
   /** With the pending writes, so that a stalled chain keeps no event from being deleted. */
@@ -344,7 +321,7 @@ final class ChainLog {
     if (since != 0) {
       List<Write> kept = new ArrayList<>(pending.values());
       byte[] saved =
-          codec.toBytes(new Saved(since, committed, totals, sessions.save(), kept, truncations));
+          codec.toBytes(new SavedLog(since, committed, totals, sessions.save(), kept, truncations));
       store.write(List.of(new Row(Rows.saved(chain), saved)), durability);
     }
   }
@@ -357,7 +334,7 @@ final class ChainLog {
 
   void found(long epoch, Durability durability) {
     drop();
-    restore(Saved.empty(0, (epoch - 1) << WRITES_PER_EPOCH_BITS));
+    restore(SavedLog.empty(0, (epoch - 1) << WRITES_PER_EPOCH_BITS));
     since = epoch;
     save(durability);
   }
@@ -367,7 +344,7 @@ final class ChainLog {
     if (since != 0) {
       store.write(List.of(new Row(Rows.saved(chain), null)), Durability.SYNCED);
     }
-    restore(Saved.empty(0, 0));
+    restore(SavedLog.empty(0, 0));
   }
 
   /** Deletes the copy, or what is left of one. */

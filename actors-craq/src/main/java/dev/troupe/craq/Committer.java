@@ -28,7 +28,7 @@ final class Committer {
     this.log = member.log;
   }
 
-  ReceiveBuilder<Member.Input> receives(ReceiveBuilder<Member.Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return builder
         .onMessage(Read.class, member.stay(this::onRead))
         .onMessage(Scan.class, member.stay(this::onScan))
@@ -97,7 +97,7 @@ final class Committer {
             .known()
             .filter(known -> space > 0)
             .map(known -> CopyRules.differences(log.page(fetch.after(), space), known));
-    Optional<ChainLog.Saved> start = first ? Optional.of(log.start()) : Optional.empty();
+    Optional<SavedLog> start = first ? Optional.of(log.start()) : Optional.empty();
     member.send(
         member.chain.joiner().orElseThrow().node(),
         new Fetched(member.epoch(), fetch.id(), start, writes, page, log.committed()));

@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.Behavior;
  *
  * @param token the one that items must have, or null
  */
-record CraqClient(Host host, Calls calls, ActorRef<Router.Input> router, Long token)
+record CraqClient(Host host, Calls calls, ActorRef<RouterInput> router, Long token)
     implements MetaCraq, CraqAdmin {
 
   /** Starts a node's router and server by a function that spawns an actor under a name. */
@@ -32,7 +32,7 @@ record CraqClient(Host host, Calls calls, ActorRef<Router.Input> router, Long to
 
   static CraqClient start(Host host, Supplier<Store> store, Spawner spawner) {
     Calls calls = new Calls(host);
-    ActorRef<Router.Input> router = spawner.spawn(Router.create(host, calls), Router.NAME);
+    ActorRef<RouterInput> router = spawner.spawn(Router.create(host, calls), Host.ROUTER);
     spawner.spawn(host.outbox().inbox(), Outbox.INBOX);
     spawner.spawn(Server.create(host, store, router), Server.NAME);
     return new CraqClient(host, calls, router, null);

@@ -43,7 +43,7 @@ public final class CraqKryo implements KryoModule {
     table.add(70_221, Write.class);
     table.add(70_222, Write.Totals.class);
     table.add(70_223, Sessions.Saved.class);
-    table.add(70_224, ChainLog.Saved.class);
+    table.add(70_224, SavedLog.class);
     table.add(70_225, Journal.Written.class);
     table.add(70_226, Journal.Appended.class);
     table.add(70_227, Journal.Identity.class);

@@ -20,13 +20,13 @@ interface CraqMessage extends KryoMessage {
   }
 
   /** A member drops a message of an older epoch, and keeps one of a newer epoch for later. */
-  sealed interface ToMember extends CraqMessage, Member.Input {
+  sealed interface ToMember extends CraqMessage, MemberInput {
     long epoch();
   }
 
-  sealed interface ToManager extends CraqMessage, Manager.Input {}
+  sealed interface ToManager extends CraqMessage, ManagerInput {}
 
-  sealed interface ToServer extends CraqMessage, Server.Input {}
+  sealed interface ToServer extends CraqMessage, ServerInput {}
 
   /** To the head. */
   record Request(long epoch, Caller caller, Command command) implements ToMember, Bulk {
@@ -128,7 +128,7 @@ interface CraqMessage extends KryoMessage {
   record Fetched(
       long epoch,
       long id,
-      Optional<ChainLog.Saved> start,
+      Optional<SavedLog> start,
       List<Write> writes,
       Optional<Page> page,
       long committed)
@@ -136,7 +136,7 @@ interface CraqMessage extends KryoMessage {
 
   /** To a router; the chain is {@link Router#MANAGER} in the answer to an order. */
   record Reply(int chain, long session, long number, Answer answer)
-      implements CraqMessage, Router.Input, Bulk {
+      implements CraqMessage, RouterInput, Bulk {
     @Override
     public long size() {
       if (answer instanceof Done done) {

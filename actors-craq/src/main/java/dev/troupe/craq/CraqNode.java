@@ -44,7 +44,7 @@ public final class CraqNode implements Extension {
   private final Host host;
   private final CraqClient client;
   private final List<String> actors =
-      new ArrayList<>(List.of(Router.NAME, Server.NAME, Outbox.INBOX));
+      new ArrayList<>(List.of(Host.ROUTER, Server.NAME, Outbox.INBOX));
 
   private CraqNode(ActorSystem<?> system) {
     CraqSettings settings = CraqSettings.of(system.settings().config());
@@ -76,7 +76,7 @@ public final class CraqNode implements Extension {
     actors.addAll(
         masters.host(
             MASTERS_ROLE,
-            Manager.NAME,
+            Host.MANAGER,
             run -> Manager.create(host.on(run.network()), isSuspected, expectedNodes)));
     DiskAccount account =
         DiskBudget.of(system).forData(ROLE, node.folder(ROLE), settings.keptFree());

@@ -17,7 +17,7 @@ abstract sealed class Forwarding extends Member permits Head, Middle {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return builder
         .onMessage(Ack.class, stay(this::onAck))
         .onMessage(Read.class, stay(reads::onRead))

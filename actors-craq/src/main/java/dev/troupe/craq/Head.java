@@ -15,7 +15,7 @@ final class Head extends Forwarding {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return super.receives(builder.onMessage(Request.class, stay(sequencer::onRequest)));
   }
 

@@ -34,6 +34,10 @@ record Host(
     AtomicReference<Lease> lease,
     AtomicReference<Optional<String>> denial) {
 
+  static final String ROUTER = "craq-router";
+
+  static final String MANAGER = "craq-manager";
+
   Host(
       String node,
       CraqSettings settings,
@@ -70,11 +74,11 @@ record Host(
   }
 
   void sendToManager(ToManager message) {
-    manager.get().ifPresent(there -> send(there, Manager.NAME, message));
+    manager.get().ifPresent(there -> send(there, MANAGER, message));
   }
 
   void reply(Caller caller, int chain, Answer answer) {
-    send(caller.node(), Router.NAME, new Reply(chain, caller.session(), caller.number(), answer));
+    send(caller.node(), ROUTER, new Reply(chain, caller.session(), caller.number(), answer));
   }
 
   long now() {

@@ -27,7 +27,7 @@ final class Joining extends Member {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return builder.onMessage(
         Fetched.class, got -> got.id() == id && sign != Sign.COPY_FAILED, stay(this::onFetched));
   }

@@ -59,7 +59,7 @@ abstract class Journal extends AbstractPersistentActor {
   record Identity(long storage, long cluster, long version, Optional<Configuration> configuration)
       implements KryoMessage {}
 
-  record Append(Appended writes, ActorRef<Member.Input> member) {}
+  record Append(Appended writes, ActorRef<MemberInput> member) {}
 
   /** The store has all that the events up to this one say. */
   record Checkpointed(long sequenceNr) {}
@@ -69,7 +69,7 @@ abstract class Journal extends AbstractPersistentActor {
   }
 
   private final Host host;
-  private final ActorRef<Server.Input> server;
+  private final ActorRef<ServerInput> server;
   private final KryoCodec codec;
   private final Store store;
   private final Map<Integer, ChainLog> logs = new TreeMap<>();
@@ -79,7 +79,7 @@ abstract class Journal extends AbstractPersistentActor {
   private boolean checkpointing;
   private long bytesSinceCheckpoint;
 
-  private Journal(Host host, Supplier<Store> open, ActorRef<Server.Input> server) {
+  private Journal(Host host, Supplier<Store> open, ActorRef<ServerInput> server) {
     this.host = host;
     this.server = server;
     this.codec = KryoCodec.of(Adapter.toTyped(getContext().getSystem()));
@@ -87,7 +87,7 @@ abstract class Journal extends AbstractPersistentActor {
   }
 
   /** The plugins are asked for while the super class is constructed, so they are no fields. */
-  static Props props(Host host, Supplier<Store> open, ActorRef<Server.Input> server) {
+  static Props props(Host host, Supplier<Store> open, ActorRef<ServerInput> server) {
     return Props.create(
             Journal.class,
             () ->
@@ -128,7 +128,7 @@ abstract class Journal extends AbstractPersistentActor {
   private boolean load(byte[] key, byte[] saved) {
     int chain = Rows.chainOfSaved(key);
     ChainLog log = new ChainLog(chain, store, codec, host.meters().pendingBytes);
-    log.restore((ChainLog.Saved) codec.fromBytes(saved));
+    log.restore((SavedLog) codec.fromBytes(saved));
     logs.put(chain, log);
     return true;
   }
@@ -215,7 +215,7 @@ abstract class Journal extends AbstractPersistentActor {
   private void onPersisted(List<Append> batch) {
     host.meters().syncs.increment();
     // One message for each member, which then forwards all its writes of this sync in one.
-    Map<ActorRef<Member.Input>, Member.Durable> newest = new LinkedHashMap<>();
+    Map<ActorRef<MemberInput>, Member.Durable> newest = new LinkedHashMap<>();
     for (Append append : batch) {
       List<Write> writes = append.writes().writes();
       long last = writes.get(writes.size() - 1).number();

@@ -38,14 +38,11 @@ import org.slf4j.LoggerFactory;
  * The configuration manager (CR §3.1's master), one of the cluster's masters. It alone changes a
  * chain, and it grants the leases under which members read. Reads and writes never pass it.
  */
-final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
-  static final String NAME = "craq-manager";
+final class Manager extends GuardedMaster<ManagerInput, Event, Configuration> {
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
   private static final int SNAPSHOT_EVENTS = 200;
 
-  interface Input {}
-
-  private enum Signal implements Input {
+  private enum Signal implements ManagerInput {
     TICK
   }
 
@@ -90,8 +87,8 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
     }
   }
 
-  private final ActorContext<Input> context;
-  private final TimerScheduler<Input> timers;
+  private final ActorContext<ManagerInput> context;
+  private final TimerScheduler<ManagerInput> timers;
   private final Host host;
   private final Predicate<String> isSuspected;
   private final IntSupplier expectedNodes;
@@ -102,12 +99,12 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   private long startedAt;
 
   private Manager(
-      ActorContext<Input> context,
-      TimerScheduler<Input> timers,
+      ActorContext<ManagerInput> context,
+      TimerScheduler<ManagerInput> timers,
       Host host,
       Predicate<String> isSuspected,
       IntSupplier expectedNodes) {
-    super(context, Input.class, NAME, Duration.ofMillis(200), Duration.ofSeconds(2));
+    super(context, ManagerInput.class, Host.MANAGER, Duration.ofMillis(200), Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;
@@ -120,7 +117,7 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
    *     out for longer
    * @param expectedNodes how many should ask for leases when the cluster is founded
    */
-  static Behavior<Input> create(
+  static Behavior<ManagerInput> create(
       Host host, Predicate<String> isSuspected, IntSupplier expectedNodes) {
     return Behaviors.setup(
         context ->
@@ -154,7 +151,7 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
 
   private void onRecovered(Configuration configuration) {
     begin(configuration);
-    host.network().register(NAME, ToManager.class, context.getSelf());
+    host.network().register(Host.MANAGER, ToManager.class, context.getSelf());
     timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
   }
 
@@ -185,11 +182,11 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   }
 
   @Override
-  public CommandHandler<Input, Event, Configuration> commandHandler() {
+  public CommandHandler<ManagerInput, Event, Configuration> commandHandler() {
     return releasing(this::onInput);
   }
 
-  private Effect<Event, Configuration> onInput(Configuration configuration, Input input) {
+  private Effect<Event, Configuration> onInput(Configuration configuration, ManagerInput input) {
     nodes.at(host.now());
     if (input instanceof Heartbeat beat) {
       return onHeartbeat(configuration, beat);

@@ -24,14 +24,12 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
  * One node's actor for one chain, in one state and one epoch. Its state follows from the manager's
  * configuration and the node's lease alone: no member acts on its own suspicion.
  */
-abstract sealed class Member extends AbstractBehavior<Member.Input>
+abstract sealed class Member extends AbstractBehavior<MemberInput>
     permits Joining, Forwarding, Tail, Alone, WithoutLease, Removed {
 
   private static final int MAX_EARLY_BYTES = 1 << 20;
 
-  interface Input {}
-
-  enum Signal implements Input {
+  enum Signal implements MemberInput {
     /** The configuration or the lease has changed. */
     LOOK,
     TICK,
@@ -40,12 +38,13 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   /** The journal has the writes of this copy up to a number. */
-  record Durable(long since, long truncations, long number) implements Input {}
+  record Durable(long since, long truncations, long number) implements MemberInput {}
 
-  private record Flushed(Throwable failure) implements Input {}
+  private record Flushed(Throwable failure) implements MemberInput {}
 
   /** What a state is made of. The copy is null for one that is not in the chain. */
-  record Place(ActorContext<Input> context, Replica replica, Chain chain, Copy copy, State state) {}
+  record Place(
+      ActorContext<MemberInput> context, Replica replica, Chain chain, Copy copy, State state) {}
 
   final Replica replica;
   final Host host;
@@ -64,7 +63,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     state = place.state();
   }
 
-  static Behavior<Input> create(Replica replica) {
+  static Behavior<MemberInput> create(Replica replica) {
     return Behaviors.setup(
         context -> {
           Lease lease = replica.host.lease().get();
@@ -72,7 +71,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
         });
   }
 
-  private static Place place(ActorContext<Input> context, Replica replica, Lease lease) {
+  private static Place place(ActorContext<MemberInput> context, Replica replica, Lease lease) {
     Chain chain = lease.chain(replica.chain);
     Copy own = null;
     for (Copy copy : chain.membersAndJoiner()) {
@@ -134,7 +133,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   /** Adds the messages that this state acts on; it ignores all others. */
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return builder;
   }
 
@@ -155,7 +154,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   @Override
-  public final Receive<Input> createReceive() {
+  public final Receive<MemberInput> createReceive() {
     return receives(
             newReceiveBuilder()
                 .onMessage(Durable.class, this::durable)
@@ -169,7 +168,8 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   /** For a handler that stays in this state. */
-  final <M> org.apache.pekko.japi.function.Function<M, Behavior<Input>> stay(Consumer<M> handler) {
+  final <M> org.apache.pekko.japi.function.Function<M, Behavior<MemberInput>> stay(
+      Consumer<M> handler) {
     return message -> {
       replica.alarm.onWork();
       handler.accept(message);
@@ -186,7 +186,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     return place.state() == state && place.chain().epoch() == chain.epoch() ? this : enter(place);
   }
 
-  private Behavior<Input> otherEpoch(ToMember message) {
+  private Behavior<MemberInput> otherEpoch(ToMember message) {
     if (message.epoch() > chain.epoch() && replica.earlyBytes < MAX_EARLY_BYTES) {
       replica.early.add(message);
       replica.earlyBytes += message.size();
@@ -194,7 +194,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     return this;
   }
 
-  private Behavior<Input> durable(Durable durable) {
+  private Behavior<MemberInput> durable(Durable durable) {
     if (durable.since() == log.since() && durable.truncations() == log.truncations()) {
       replica.alarm.onWork();
       log.onDurable(durable.number());
@@ -210,7 +210,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     }
   }
 
-  private Behavior<Input> tick() {
+  private Behavior<MemberInput> tick() {
     Member next = next();
     next.onTick();
     next.report();
@@ -218,7 +218,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     return next;
   }
 
-  private Behavior<Input> save() {
+  private Behavior<MemberInput> save() {
     log.save(Durability.UNLOGGED);
     replica.server.tell(Server.Signal.SAVED);
     return this;
@@ -237,7 +237,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     log.release();
   }
 
-  private Behavior<Input> flushed(Flushed flushed) {
+  private Behavior<MemberInput> flushed(Flushed flushed) {
     if (flushed.failure() != null) {
       throw new IllegalStateException("the store could not be flushed", flushed.failure());
     }

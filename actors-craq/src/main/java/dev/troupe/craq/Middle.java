@@ -14,7 +14,7 @@ final class Middle extends Forwarding {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     return super.receives(builder.onMessage(Forward.class, stay(predecessor::onForward)))
         .onMessage(Offer.class, stay(predecessor::onOffer))
         .onMessage(Poll.class, stay(predecessor::onPoll));

@@ -22,7 +22,7 @@ final class Replica {
   final long storage;
   final ChainLog log;
   final Consumer<Journal.Append> journal;
-  final ActorRef<Server.Input> server;
+  final ActorRef<ServerInput> server;
   final Backlog backlog = new Backlog();
   final Successor.Stall stall = new Successor.Stall();
   final Alarm alarm = new Alarm();
@@ -49,7 +49,7 @@ final class Replica {
       long storage,
       ChainLog log,
       Consumer<Journal.Append> journal,
-      ActorRef<Server.Input> server) {
+      ActorRef<ServerInput> server) {
     this.chain = chain;
     this.name = name(chain);
     this.host = host;

@@ -5,6 +5,8 @@ import dev.troupe.craq.CraqMessage.Answer;
 import dev.troupe.craq.CraqMessage.Done;
 import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.Result.Status;
+import dev.troupe.craq.RouterInput.Configure;
+import dev.troupe.craq.RouterInput.Signal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,44 +23,33 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Each node's actor that takes its client's calls to the right members. It keeps nothing on disk.
  */
 final class Router {
-  static final String NAME = "craq-router";
 
   /** In the place of a chain's number. */
   static final int MANAGER = -1;
 
   private static final int CALLS_AT_ONCE = 256;
 
-  interface Input {}
-
-  enum Signal implements Input {
-    SUBMITTED,
-    /** The node has a lease again. */
-    LEASED,
-    TICK
-  }
-
-  record Configure(List<Chain> chains) implements Input {}
-
   private final Host host;
   private final Calls calls;
-  private final ActorRef<Input> self;
-  private final TimerScheduler<Input> timers;
+  private final ActorRef<RouterInput> self;
+  private final TimerScheduler<RouterInput> timers;
   private final long session;
   private final Route toManager;
   private final List<Route> routes = new ArrayList<>();
   private final ArrayDeque<Call> unrouted = new ArrayDeque<>();
 
-  private Router(Host host, Calls calls, ActorRef<Input> self, TimerScheduler<Input> timers) {
+  private Router(
+      Host host, Calls calls, ActorRef<RouterInput> self, TimerScheduler<RouterInput> timers) {
     this.timers = timers;
     this.host = host;
     this.calls = calls;
     this.self = self;
     this.session = host.random().nextLong();
     this.toManager = new Route(host, calls, session);
-    host.network().register(NAME, Reply.class, self);
+    host.network().register(Host.ROUTER, Reply.class, self);
   }
 
-  static Behavior<Input> create(Host host, Calls calls) {
+  static Behavior<RouterInput> create(Host host, Calls calls) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
@@ -66,16 +57,17 @@ final class Router {
                     new Router(host, calls, context.getSelf(), timers).waitingForConfiguration()));
   }
 
-  private Behavior<Input> waitingForConfiguration() {
+  private Behavior<RouterInput> waitingForConfiguration() {
     return state(unrouted::add).onMessage(Configure.class, this::onFirstConfiguration).build();
   }
 
-  private Behavior<Input> routing() {
+  private Behavior<RouterInput> routing() {
     return state(this::route).onMessage(Configure.class, this::onConfigure).build();
   }
 
-  private org.apache.pekko.actor.typed.javadsl.BehaviorBuilder<Input> state(Consumer<Call> next) {
-    return Behaviors.receive(Input.class)
+  private org.apache.pekko.actor.typed.javadsl.BehaviorBuilder<RouterInput> state(
+      Consumer<Call> next) {
+    return Behaviors.receive(RouterInput.class)
         .onMessage(Reply.class, this::onReply)
         .onMessageEquals(Signal.SUBMITTED, () -> onSubmitted(next))
         .onMessageEquals(Signal.LEASED, this::onLeased)
@@ -83,7 +75,7 @@ final class Router {
         .onSignal(PostStop.class, signal -> onStop());
   }
 
-  private Behavior<Input> onFirstConfiguration(Configure first) {
+  private Behavior<RouterInput> onFirstConfiguration(Configure first) {
     if (first.chains().isEmpty()) {
       return Behaviors.same();
     }
@@ -95,12 +87,12 @@ final class Router {
     return routing();
   }
 
-  private Behavior<Input> onConfigure(Configure told) {
+  private Behavior<RouterInput> onConfigure(Configure told) {
     told.chains().forEach(chain -> routes.get(chain.number()).configure(chain));
     return Behaviors.same();
   }
 
-  private Behavior<Input> onSubmitted(Consumer<Call> next) {
+  private Behavior<RouterInput> onSubmitted(Consumer<Call> next) {
     if (!timers.isTimerActive(Signal.TICK)) {
       timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
     }
@@ -157,19 +149,19 @@ final class Router {
                 });
   }
 
-  private Behavior<Input> onReply(Reply reply) {
+  private Behavior<RouterInput> onReply(Reply reply) {
     if (reply.session() == session) {
       (reply.chain() == MANAGER ? toManager : routes.get(reply.chain())).onReply(reply);
     }
     return Behaviors.same();
   }
 
-  private Behavior<Input> onLeased() {
+  private Behavior<RouterInput> onLeased() {
     routes.forEach(Route::restartReads);
     return Behaviors.same();
   }
 
-  private Behavior<Input> onTick() {
+  private Behavior<RouterInput> onTick() {
     long now = host.now();
     toManager.onTick(now);
     routes.forEach(route -> route.onTick(now));
@@ -183,7 +175,7 @@ final class Router {
     return Behaviors.same();
   }
 
-  private Behavior<Input> onStop() {
+  private Behavior<RouterInput> onStop() {
     calls.close();
     unrouted.forEach(call -> calls.giveUp(call, "the node has stopped"));
     Stream.concat(Stream.of(toManager), routes.stream())

@@ -8,7 +8,7 @@ import java.util.Arrays;
 /**
  * The stored format. An item's key is its chain in two bytes and then its own. Its value is the
  * flags, the expiry and the token, high byte first, and then its own. The two highest prefixes hold
- * Kryo's bytes of the node's identity and of each chain's {@link ChainLog.Saved}.
+ * Kryo's bytes of the node's identity and of each chain's {@link SavedLog}.
  */
 final class Rows {
   static final int MAX_CHAINS = 1024;

@@ -35,12 +35,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * One node's part in all chains. It renews the node's lease, passes the configuration on, and is
  * the parent of the members and of their journal. If one of them fails, all start again from disk.
  */
-final class Server extends AbstractBehavior<Server.Input> {
+final class Server extends AbstractBehavior<ServerInput> {
   static final String NAME = "craq-server";
 
-  interface Input {}
-
-  enum Signal implements Input {
+  enum Signal implements ServerInput {
     TICK,
     /** A member has a report that the manager may wait for. */
     NEWS,
@@ -50,22 +48,22 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   record Recovered(Store store, Journal.Identity identity, Map<Integer, ChainLog> logs)
-      implements Input {}
+      implements ServerInput {}
 
   /** The journal would like to delete its events up to this one. */
-  record Checkpoint(long sequenceNr) implements Input {}
+  record Checkpoint(long sequenceNr) implements ServerInput {}
 
-  private record Flushed(long incarnation, Throwable failure) implements Input {}
+  private record Flushed(long incarnation, Throwable failure) implements ServerInput {}
 
-  private final TimerScheduler<Input> timers;
+  private final TimerScheduler<ServerInput> timers;
   private final Host host;
-  private final ActorRef<Router.Input> router;
+  private final ActorRef<RouterInput> router;
   private final org.apache.pekko.actor.ActorRef journal;
   private final Recovered disk;
   private final long incarnation;
   private final Executor blocking;
   private final Reclaimer reclaimer;
-  private final List<ActorRef<Member.Input>> members = new ArrayList<>();
+  private final List<ActorRef<MemberInput>> members = new ArrayList<>();
   private Journal.Identity identity;
 
   /** Null until the first grant. */
@@ -77,10 +75,10 @@ final class Server extends AbstractBehavior<Server.Input> {
   private int unsaved;
 
   private Server(
-      ActorContext<Input> context,
-      TimerScheduler<Input> timers,
+      ActorContext<ServerInput> context,
+      TimerScheduler<ServerInput> timers,
       Host host,
-      ActorRef<Router.Input> router,
+      ActorRef<RouterInput> router,
       org.apache.pekko.actor.ActorRef journal,
       Recovered disk) {
     super(context);
@@ -97,8 +95,9 @@ final class Server extends AbstractBehavior<Server.Input> {
     heartbeat(false);
   }
 
-  static Behavior<Input> create(Host host, Supplier<Store> open, ActorRef<Router.Input> router) {
-    Behavior<Input> recovering =
+  static Behavior<ServerInput> create(
+      Host host, Supplier<Store> open, ActorRef<RouterInput> router) {
+    Behavior<ServerInput> recovering =
         Behaviors.withTimers(
             timers -> Behaviors.setup(context -> recovering(context, timers, host, open, router)));
     return Behaviors.supervise(recovering)
@@ -107,18 +106,18 @@ final class Server extends AbstractBehavior<Server.Input> {
                 .withStashCapacity(0));
   }
 
-  private static Behavior<Input> recovering(
-      ActorContext<Input> context,
-      TimerScheduler<Input> timers,
+  private static Behavior<ServerInput> recovering(
+      ActorContext<ServerInput> context,
+      TimerScheduler<ServerInput> timers,
       Host host,
       Supplier<Store> open,
-      ActorRef<Router.Input> router) {
+      ActorRef<RouterInput> router) {
     host.meters().pendingBytes.set(0);
     host.outbox().onSyncEnded(); // that of an earlier incarnation
 
     var journal = Adapter.actorOf(context, Journal.props(host, open, context.getSelf()), "journal");
     Adapter.watch(context, journal);
-    return Behaviors.receive(Input.class)
+    return Behaviors.receive(ServerInput.class)
         .onMessage(
             Recovered.class,
             disk -> {
@@ -130,7 +129,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<ServerInput> createReceive() {
     return newReceiveBuilder()
         .onMessageEquals(Signal.TICK, this::onTick)
         .onMessage(Grant.class, this::onGrant)
@@ -147,7 +146,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   /** Every second tick is a heartbeat. The one between is left out while no member has work. */
-  private Behavior<Input> onTick() {
+  private Behavior<ServerInput> onTick() {
     host.outbox().onTick();
     boolean busy = tickMembers() || !isLeased();
     boolean beats = ticks % 2 == 0;
@@ -173,7 +172,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     return busy;
   }
 
-  private Behavior<Input> onNews() {
+  private Behavior<ServerInput> onNews() {
     if (!hasNews) {
       hasNews = true;
       getContext().getSelf().tell(Signal.SEND_NEWS);
@@ -201,7 +200,7 @@ final class Server extends AbstractBehavior<Server.Input> {
         && live - settings.maxPendingBytes() <= settings.evictAtBytes();
   }
 
-  private Behavior<Input> heartbeat(boolean urgent) {
+  private Behavior<ServerInput> heartbeat(boolean urgent) {
     hasNews &= !urgent;
     if (hasStuckMember()) {
       return this;
@@ -228,7 +227,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   /** The lease counts from before the manager has heard of it, so it ends here first. */
-  private Behavior<Input> onGrant(Grant grant) {
+  private Behavior<ServerInput> onGrant(Grant grant) {
     if (grant.incarnation() == incarnation) {
       host.denial().set(Optional.empty());
       boolean regained = !isLeased();
@@ -239,14 +238,14 @@ final class Server extends AbstractBehavior<Server.Input> {
           grant.full());
       if (regained && isLeased()) {
         tellMembers(Member.Signal.LOOK);
-        router.tell(Router.Signal.LEASED);
+        router.tell(RouterInput.Signal.LEASED);
         heartbeat(false);
       }
     }
     return this;
   }
 
-  private Behavior<Input> onDenied(Denied denied) {
+  private Behavior<ServerInput> onDenied(Denied denied) {
     host.denial().set(Optional.of(denied.why()));
     if (denied.recalls()) {
       identity.configuration().ifPresent(it -> host.sendToManager(new Recalled(host.node(), it)));
@@ -255,7 +254,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   /** Before a grant to this incarnation it could be older than what the store has seen. */
-  private Behavior<Input> onReconfigured(Reconfigured told) {
+  private Behavior<ServerInput> onReconfigured(Reconfigured told) {
     if (lease != null) {
       hold(Optional.of(told.configuration()), lease.until(), lease.full());
     }
@@ -280,7 +279,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     }
     if (newer.isPresent()) {
       tellMembers(Member.Signal.LOOK);
-      router.tell(new Router.Configure(configuration.chains()));
+      router.tell(new RouterInput.Configure(configuration.chains()));
     }
   }
 
@@ -324,7 +323,7 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   private void spawn(Replica replica) {
-    ActorRef<Member.Input> member =
+    ActorRef<MemberInput> member =
         getContext()
             .spawn(
                 Member.create(replica),
@@ -336,14 +335,14 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   /** The members have been told of all those events, so what they save now includes them. */
-  private Behavior<Input> onCheckpoint(Checkpoint asked) {
+  private Behavior<ServerInput> onCheckpoint(Checkpoint asked) {
     checkpoint = asked.sequenceNr();
     unsaved = members.size();
     tellMembers(Member.Signal.SAVE);
     return this;
   }
 
-  private Behavior<Input> onSaved() {
+  private Behavior<ServerInput> onSaved() {
     if (--unsaved == 0) {
       getContext()
           .pipeToSelf(
@@ -353,7 +352,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     return this;
   }
 
-  private Behavior<Input> onFlushed(Flushed flushed) {
+  private Behavior<ServerInput> onFlushed(Flushed flushed) {
     if (flushed.failure() != null) {
       throw new IllegalStateException("the store could not be flushed", flushed.failure());
     }
@@ -369,7 +368,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     journal.tell(message, org.apache.pekko.actor.ActorRef.noSender());
   }
 
-  private Behavior<Input> end() {
+  private Behavior<ServerInput> end() {
     // The supervisor would stop more than four in an order that no seed decides.
     getContext().getChildren().forEach(getContext()::stop);
     host.lease().set(null);

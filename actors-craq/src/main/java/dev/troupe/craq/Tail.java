@@ -31,7 +31,7 @@ final class Tail extends Member {
   }
 
   @Override
-  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+  ReceiveBuilder<MemberInput> receives(ReceiveBuilder<MemberInput> builder) {
     builder.onMessage(ToMember.class, this::needsCertainty, repeatedLater -> this);
     return committer
         .receives(builder.onMessage(Forward.class, stay(predecessor::onForward)))

@@ -32,7 +32,7 @@ class ChainLogTest {
       events.subList(0, savedAfterwards ? 2 : 1).forEach(log::replay);
       log.save(Durability.LOGGED);
 
-      log.restore((ChainLog.Saved) codec.fromBytes(store.get(Rows.saved(0))));
+      log.restore((SavedLog) codec.fromBytes(store.get(Rows.saved(0))));
       events.forEach(log::replay);
 
       assertThat(log.between(0, log.last())).map(Write::term).containsExactly(7L, 8L);

@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 
 /** The operations on open files, each as if it were alone with the disk. */
 final class FileRules {
+
+  /** One read or write moves no more. */
+  static final int MAX_BYTES = 1 << 20;
+
   static final int MAX_RANGES = 1000;
 
   private FileRules() {}
@@ -48,8 +52,7 @@ final class FileRules {
     if (position >= file.size) {
       return into.hasRemaining() ? -1 : 0;
     }
-    long end =
-        Math.min(file.size, position + Math.min(into.remaining(), FrangipaniClient.MOST_BYTES));
+    long end = Math.min(file.size, position + Math.min(into.remaining(), MAX_BYTES));
     readAhead(tx, open, position, end, file.size);
     for (long at = position; at < end; at = nextBlock(at)) {
       Page page = tx.page(Layout.data(open.inode, at));
@@ -81,7 +84,7 @@ final class FileRules {
   /** Returns where the written bytes end. */
   static long write(Transaction tx, OpenFile open, long position, ByteBuffer source) {
     Inode file = accessed(tx, open, Mode.EXCLUSIVE, position);
-    long end = position + Math.min(source.remaining(), FrangipaniClient.MOST_BYTES);
+    long end = position + Math.min(source.remaining(), MAX_BYTES);
     if (end == position) {
       return end;
     }

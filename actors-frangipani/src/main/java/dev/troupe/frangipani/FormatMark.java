@@ -1,7 +1,6 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
-import dev.troupe.frangipani.lock.Mode;
 
 /**
  * Keeps a checker away from metadata of a later format than its own, which it would blank as
@@ -14,23 +13,13 @@ final class FormatMark {
 
   private FormatMark() {}
 
-  /** In the transaction that writes such a block, so no snapshot has the block without the mark. */
-  static void raise(Transaction tx, int format) {
-    Inode mark = tx.inode(INODE, Mode.SHARED);
-    if (format(mark) < format) {
-      Inode raised = tx.edit(mark);
-      raised.begin(FileKind.FILE, 0, 0, tx.now());
-      raised.buckets = -format;
-    }
-  }
-
   static void requireKnown(Inode mark) {
     if (format(mark) > Metadata.EXTENDED) {
       throw Reason.INVALID.at("fsck", "a later release has written to this disk; check with that");
     }
   }
 
-  private static int format(Inode mark) {
+  static int format(Inode mark) {
     return -mark.buckets;
   }
 }

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FrangipaniClient {
   /** One read or write moves no more. */
-  public static final int MOST_BYTES = 1 << 20;
+  public static final int MOST_BYTES = FileRules.MAX_BYTES;
 
   private static final Logger LOG = LoggerFactory.getLogger(Workstation.class);
   private static final String DISPATCHER = "troupe.frangipani.workstation.dispatcher";

@@ -164,7 +164,7 @@ final class LockOwners {
         .orElse(0);
   }
 
-  private Stream<Holder> holders(Mount mount, OpenFile open) {
+  private Stream<Holder> holders(Handles mount, OpenFile open) {
     return byInode.getOrDefault(open.inode, List.of()).stream()
         .filter(holder -> holder.file().mount.equals(mount));
   }

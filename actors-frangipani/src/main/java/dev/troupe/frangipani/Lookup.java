@@ -28,7 +28,6 @@ record Lookup(
     boolean privileged,
     Confinement confinement) {
   static final int MAX_PATH = 4096;
-  private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_LINKS = 40;
 
   /** For an operation on the file; {@code intent} is the lock that it will need. */
@@ -96,7 +95,7 @@ record Lookup(
       throw Reason.NOT_DIRECTORY.at(name);
     } else if (directory.links == 0) {
       throw Reason.NOT_FOUND.at(name);
-    } else if (isTooLong(name)) {
+    } else if (NameBytes.isTooLong(name)) {
       throw Reason.NAME_TOO_LONG.at(name);
     } else if (name.isEmpty() || name.contains("/")) {
       throw Reason.INVALID.at(name);
@@ -117,17 +116,13 @@ record Lookup(
     for (int end = more.length(); end > 0; ) {
       int slash = more.lastIndexOf('/', end - 1);
       String name = more.substring(slash + 1, end);
-      if (more.length() > MAX_PATH || isTooLong(name)) {
+      if (more.length() > MAX_PATH || NameBytes.isTooLong(name)) {
         throw Reason.NAME_TOO_LONG.at(path);
       } else if (!name.isEmpty()) {
         names.push(name);
       }
       end = slash;
     }
-  }
-
-  static boolean isTooLong(String name) {
-    return 3 * name.length() > MAX_NAME_BYTES && NameBytes.encode(name).length > MAX_NAME_BYTES;
   }
 
   Inode existing() {

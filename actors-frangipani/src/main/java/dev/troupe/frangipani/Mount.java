@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The locks, cache and open files of a workstation under one lease. */
-abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMount {
+abstract sealed class Mount implements Handles, Clerk.Owner permits LiveMount, SnapshotMount {
   private static final int MAX_HINTS = 4096;
 
   private record Condition(BooleanSupplier holds, Runnable then) {}
@@ -186,7 +186,8 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     }
   }
 
-  final long nextHandle() {
+  @Override
+  public final long nextHandle() {
     return ++handles;
   }
 

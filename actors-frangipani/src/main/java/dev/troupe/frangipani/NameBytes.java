@@ -18,6 +18,9 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public final class NameBytes {
+
+  static final int MAX_NAME_BYTES = 255;
+
   private static final int ESCAPE = 0xDC00;
 
   private NameBytes() {}
@@ -80,5 +83,9 @@ public final class NameBytes {
 
   private static boolean isEscape(int point) {
     return point >= ESCAPE + 0x80 && point <= ESCAPE + 0xFF;
+  }
+
+  static boolean isTooLong(String name) {
+    return 3 * name.length() > MAX_NAME_BYTES && NameBytes.encode(name).length > MAX_NAME_BYTES;
   }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 /** A file that is open at one workstation. It outlives the file's last name. */
 public final class OpenFile {
   /** An earlier one than the workstation's if the file has not outlived a lost lease. */
-  Mount mount;
+  Handles mount;
 
   final long number;
   final String path;
@@ -26,7 +26,7 @@ public final class OpenFile {
   long nextRead;
   long readAhead;
 
-  OpenFile(Mount mount, long number, String path, Inode inode, Set<OpenFlag> flags) {
+  OpenFile(Handles mount, long number, String path, Inode inode, Set<OpenFlag> flags) {
     this.mount = mount;
     this.number = number;
     this.path = path;
@@ -40,7 +40,7 @@ public final class OpenFile {
     return inode;
   }
 
-  void requireOpenAt(Mount current) {
+  void requireOpenAt(Handles current) {
     if (closed || !mount.equals(current)) {
       throw (closed ? Reason.CLOSED : Reason.LEASE_LOST).at(path);
     }

@@ -65,7 +65,7 @@ final class Reclaim implements Operation<Void> {
     Map<Long, Content> stored = new HashMap<>();
     locks.keySet().forEach(lock -> stored.put(lock, tx.content(lock)));
     if (lost.cache.isDirty(FormatMark.BLOCK)) {
-      FormatMark.raise(tx, Metadata.EXTENDED);
+      tx.raiseFormat(Metadata.EXTENDED);
     }
     Verdict verdict =
         ReclaimRules.decide(unwritten.running, unwritten.pending, stored, mount.clerk::isAlone);

@@ -1,7 +1,6 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
-import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.DeleteSnapshot;
 import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
@@ -59,7 +58,7 @@ final class SnapshotCalls {
     if (!call.isOver()) {
       long tick = mount.ticks();
       long epoch = mount.petal.map().epoch();
-      mount.petal.broadcast(PetalManager.NAME, message);
+      mount.petal.broadcast(PetalMessage.MANAGER, message);
       mount.petal.askForMap();
       mount.when(() -> mount.ticks() > tick || mount.petal.map().epoch() > epoch, again);
     }

@@ -294,7 +294,7 @@ final class Transaction {
     if (!edited.isEmpty()) {
       writer().writeBack.admit(subject);
       if (edited.stream().anyMatch(metadata -> metadata.format() == Metadata.EXTENDED)) {
-        FormatMark.raise(this, Metadata.EXTENDED);
+        raiseFormat(Metadata.EXTENDED);
       }
       writer().unwritten.onCommit(edited, reliesOnAllRead ? needs : List.of());
       if (!throughOpenFile) {
@@ -311,5 +311,15 @@ final class Transaction {
       mount.cache.put(metadata.block, metadata);
     }
     effects.forEach(Runnable::run);
+  }
+
+  /** In the transaction that writes such a block, so no snapshot has the block without the mark. */
+  void raiseFormat(int format) {
+    Inode mark = inode(FormatMark.INODE, Mode.SHARED);
+    if (FormatMark.format(mark) < format) {
+      Inode raised = edit(mark);
+      raised.begin(FileKind.FILE, 0, 0, now());
+      raised.buckets = -format;
+    }
   }
 }

@@ -27,7 +27,7 @@ record Xattrs(SortedMap<String, ByteString> byName) {
   Xattrs with(String name, ByteString value) {
     if (name.isEmpty()
         || name.indexOf('\0') >= 0
-        || Lookup.isTooLong(name)
+        || NameBytes.isTooLong(name)
         || !NameBytes.isCanonical(name)) {
       throw Reason.INVALID.at(name, "an attribute's name has 1 to 255 bytes, and no NUL");
     }

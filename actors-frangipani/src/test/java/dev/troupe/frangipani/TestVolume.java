@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.lock.LockServer;
 import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
@@ -58,7 +59,7 @@ public final class TestVolume implements AutoCloseable {
       if (nodes.size() == 3) {
         system.systemActorOf(
             PetalManager.create(settings.petal(), world.network(), nodes::size),
-            PetalManager.NAME,
+            PetalMessage.MANAGER,
             Props.empty());
         system.systemActorOf(
             LockServer.create(settings.lock(), world, Runnable::run, status -> {}),

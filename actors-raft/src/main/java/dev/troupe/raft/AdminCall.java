@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 final class AdminCall {
 
   private final ActorSystem<?> system;
-  private final ActorRef<RaftNode.Command> member;
+  private final ActorRef<MemberProtocol.Command> member;
   private final AdminMessage.Wish wish;
   private final Duration pause;
   private final RaftClock clock = RaftClock.system();
@@ -24,7 +24,7 @@ final class AdminCall {
   AdminCall(
       ActorSystem<?> system,
       RaftSettings settings,
-      ActorRef<RaftNode.Command> member,
+      ActorRef<MemberProtocol.Command> member,
       AdminMessage.Wish wish,
       Duration timeout) {
     this.system = system;

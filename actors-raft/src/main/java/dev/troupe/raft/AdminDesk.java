@@ -30,7 +30,7 @@ final class AdminDesk {
       ActorRef<GroupAdmin.Reply> replyTo, String asked, long term, Wish wish, long deadline) {}
 
   /** An election timeout has passed since another term's leader is known. */
-  record MadeWay(long number) implements RaftNode.Command {}
+  record MadeWay(long number) implements MemberProtocol.Command {}
 
   private enum Late {
     INSTANCE

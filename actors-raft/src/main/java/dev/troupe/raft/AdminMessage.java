@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** What an operator asked at a member that does not lead, on its way to the leader and back. */
-sealed interface AdminMessage extends RaftNode.Command, KryoMessage {
+sealed interface AdminMessage extends MemberProtocol.Command, KryoMessage {
 
   /**
    * Sent to whom the asked member believes to lead, which passes it on to nobody.
@@ -36,14 +36,14 @@ sealed interface AdminMessage extends RaftNode.Command, KryoMessage {
   sealed interface Wish extends KryoMessage {
 
     /** The same as a command of the leader. */
-    RaftNode.Command with(ActorRef<GroupAdmin.Reply> replyTo);
+    MemberProtocol.Command with(ActorRef<GroupAdmin.Reply> replyTo);
   }
 
-  /** {@link GroupAdmin.ChangeMembers}. */
+  /** {@link ChangeMembers}. */
   record SetMembers(Configuration target) implements Wish {
     @Override
-    public RaftNode.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
-      return new GroupAdmin.ChangeMembers(target, replyTo);
+    public MemberProtocol.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
+      return new ChangeMembers(target, replyTo);
     }
   }
 
@@ -55,8 +55,8 @@ sealed interface AdminMessage extends RaftNode.Command, KryoMessage {
    */
   record EditMembers(SortedMap<String, String> added, List<String> removed) implements Wish {
     @Override
-    public RaftNode.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
-      return new GroupAdmin.AlterMembers(this, replyTo);
+    public MemberProtocol.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
+      return new AlterMembers(this, replyTo);
     }
 
     Configuration of(Configuration current) {
@@ -70,11 +70,27 @@ sealed interface AdminMessage extends RaftNode.Command, KryoMessage {
     }
   }
 
-  /** {@link GroupAdmin.TransferLeadership}. */
+  /** {@link TransferLeadership}. */
   record Transfer(Optional<String> target) implements Wish {
     @Override
-    public RaftNode.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
-      return new GroupAdmin.TransferLeadership(target, replyTo);
+    public MemberProtocol.Command with(ActorRef<GroupAdmin.Reply> replyTo) {
+      return new TransferLeadership(target, replyTo);
     }
   }
+
+  /** Brings the group from its configuration to another one (§6). */
+  record ChangeMembers(Configuration target, ActorRef<GroupAdmin.Reply> replyTo)
+      implements MemberProtocol.Command {}
+
+  /** Brings the group from whatever configuration it has to one with some more, or some less. */
+  record AlterMembers(AdminMessage.EditMembers edit, ActorRef<GroupAdmin.Reply> replyTo)
+      implements MemberProtocol.Command {}
+
+  /**
+   * Makes another member lead (thesis 3.10).
+   *
+   * @param target empty for the one that has most of the log
+   */
+  record TransferLeadership(Optional<String> target, ActorRef<GroupAdmin.Reply> replyTo)
+      implements MemberProtocol.Command {}
 }

@@ -1,8 +1,8 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftMessage.RequestVote;
 import dev.troupe.raft.RaftMessage.VoteReply;
-import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -36,7 +36,7 @@ final class Candidate extends Role {
     me.flush();
     me.timers() // reset election timer
         .startSingleTimer(
-            RaftNode.Timeout.ELECTION, RaftNode.Timeout.ELECTION, me.electionTimeout());
+            MemberProtocol.Timeout.ELECTION, MemberProtocol.Timeout.ELECTION, me.electionTimeout());
     me.announce(name(), Optional.empty());
     RequestVote ask = ElectionRules.request(me.self(), me.state(), term, false, transfer);
     me.whenDurable(() -> ask(ask)); // send RequestVote RPCs to all other servers
@@ -75,8 +75,8 @@ final class Candidate extends Role {
   }
 
   @Override
-  protected Behavior<Command> onTimeout(RaftNode.Timeout timeout) {
-    if (timeout != RaftNode.Timeout.ELECTION) {
+  protected Behavior<Command> onTimeout(MemberProtocol.Timeout timeout) {
+    if (timeout != MemberProtocol.Timeout.ELECTION) {
       return this;
     }
     me.electionTimeouts().stoodInVain();

@@ -9,14 +9,6 @@ import java.util.Optional;
  */
 final class CatchUp {
 
-  /** Told to the member while a large snapshot is restored. */
-  record SnapshotRead(long bytes) implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.catchUp().onSnapshotBytes(bytes);
-    }
-  }
-
   private final Member me;
   private boolean done;
   private long term; // in which the target was set

@@ -64,8 +64,12 @@ final class ClientBounds {
     return false;
   }
 
-  Raft.ClientQueue queue() {
-    return new Raft.ClientQueue(calls.get(), bytes.get());
+  int waitingCalls() {
+    return calls.get();
+  }
+
+  long waitingBytes() {
+    return bytes.get();
   }
 
   private void leave(Call call) {

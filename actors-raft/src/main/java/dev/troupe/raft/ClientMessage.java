@@ -9,13 +9,13 @@ import java.util.Optional;
 sealed interface ClientMessage extends KryoMessage {
 
   /** From a client to a member. */
-  sealed interface Request extends ClientMessage, RaftNode.Command {
+  sealed interface Request extends ClientMessage, MemberProtocol.Command {
     /** The node whose client sent it. */
     String client();
   }
 
   /** From a member to a client. */
-  sealed interface Reply extends ClientMessage, RaftClient.Command {}
+  sealed interface Reply extends ClientMessage, ClientCommand {}
 
   /**
    * One command in a frame.

@@ -144,7 +144,7 @@ final class Compaction {
     if (me.setup().snapshots()
         instanceof CheckpointFiles files) { // the next would share the damage
       files.suspect = true;
-      throw new RaftNode.StorageFailed(me.self() + " (its checkpoint is damaged)");
+      throw new MemberProtocol.StorageFailed(me.self() + " (its checkpoint is damaged)");
     }
     lastIsDamaged = true;
     startIfDue(Transfer.NONE);

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Timeout;
+import dev.troupe.raft.MemberProtocol.Timeout;
 import java.time.Duration;
 
 /**

@@ -149,7 +149,7 @@ final class DivergedFollowers {
             .max(Comparator.comparing(needs::containsKey));
     if (successor.isPresent()) {
       transfer.begin(
-          new GroupAdmin.TransferLeadership(successor, me.context().getSystem().ignoreRef()));
+          new AdminMessage.TransferLeadership(successor, me.context().getSystem().ignoreRef()));
     }
     return successor.isPresent();
   }

@@ -8,37 +8,6 @@ import java.util.Optional;
  */
 final class Divergence {
 
-  /**
-   * Told to the member by its applier.
-   *
-   * @param restoredIndex of the last snapshot that the applier was given
-   * @param index the entry that it cannot apply; that very snapshot if it cannot restore it
-   */
-  record Found(long restoredIndex, long index, SpeculativeMachine.Diverged cause)
-      implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.onDiverged(this, role.leader());
-    }
-
-    boolean inSnapshot() {
-      return index == restoredIndex;
-    }
-
-    /** A snapshot whose reading has thrown gives no state that the operator could accept. */
-    boolean canBeAccepted() {
-      return !inSnapshot() || cause.getCause() == null;
-    }
-  }
-
-  /** Told to the member when its applier has refused this client's queries. */
-  record Refused(String client) implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.divergence().explainTo(client);
-    }
-  }
-
   private static final String REMEDY =
       ". It takes the state from a voter that has it. If none has, start one voter with the last"
           + " version of the application, and stop it in order once the group serves.";
@@ -47,7 +16,7 @@ final class Divergence {
           + " troupe.raft.accept-changes-until.%s = %s";
 
   private final Member me;
-  private Optional<Found> found = Optional.empty();
+  private Optional<DivergenceFound> found = Optional.empty();
   private long since;
   private long nextReport;
 
@@ -55,7 +24,7 @@ final class Divergence {
     this.me = me;
   }
 
-  void onFound(Found first, Optional<String> leader) {
+  void onFound(DivergenceFound first, Optional<String> leader) {
     found = Optional.of(first);
     since = me.now();
     nextReport = since;

@@ -23,6 +23,9 @@ record Entry(
     long acknowledged,
     byte[] command) {
 
+  /** Of a member that knows no id yet, and of an entry that proposes none. */
+  static final long NO_GROUP_ID = 0;
+
   /** What applying an entry means. The order is part of the format: append only. */
   enum Kind {
     /**
@@ -70,7 +73,7 @@ record Entry(
 
   /** The id that a leader proposes for its group ({@link GroupIdRules}). */
   long groupId() {
-    return kind == Kind.NO_OP || kind == Kind.CONFIGURATION ? sequence : GroupIdRules.NONE;
+    return kind == Kind.NO_OP || kind == Kind.CONFIGURATION ? sequence : NO_GROUP_ID;
   }
 
   Entry withGroupId(long id) {

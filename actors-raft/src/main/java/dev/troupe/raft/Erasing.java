@@ -1,7 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.journal.DiskJobs;
-import dev.troupe.raft.RaftNode.Command;
+import dev.troupe.raft.MemberProtocol.Command;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -51,13 +51,13 @@ final class Erasing extends AbstractBehavior<Command> {
     return newReceiveBuilder()
         .onMessage(Parent.OfLife.class, this::onOfIncarnation)
         .onMessage(SnapshotsDeleted.class, done -> RaftNode.create(setup.joining()))
-        .onMessage(RaftNode.GetStatus.class, this::onGetStatus)
+        .onMessage(MemberProtocol.GetStatus.class, this::onGetStatus)
         .onAnyMessage(lost -> Behaviors.same())
         .onSignal(Terminated.class, gone -> onChildStopped())
         .build();
   }
 
-  private Behavior<Command> onGetStatus(RaftNode.GetStatus ask) {
+  private Behavior<Command> onGetStatus(MemberProtocol.GetStatus ask) {
     ask.replyTo().tell(RaftStatus.empty(setup.group(), setup.self(), RaftStatus.RoleName.LEARNER));
     return this;
   }
@@ -72,7 +72,7 @@ final class Erasing extends AbstractBehavior<Command> {
     if (--children > 0) {
       return this;
     } else if (!journalled) {
-      throw new RaftNode.StorageFailed(setup.self());
+      throw new MemberProtocol.StorageFailed(setup.self());
     }
     var blocking = DiskJobs.of(getContext().getSystem());
     getContext()

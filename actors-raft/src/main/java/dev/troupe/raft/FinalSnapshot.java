@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -18,12 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class FinalSnapshot {
 
   /** Asks for it. The member repeats this to itself until the snapshot is on disk or has failed. */
-  record Take(Runnable onDone) implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.finalSnapshot().step(this, role);
-    }
-  }
+  record Take(Runnable onDone) implements MemberProtocol.Command {}
 
   private static final Duration CHECK_AGAIN = Duration.ofMillis(10);
 
@@ -42,7 +38,7 @@ final class FinalSnapshot {
 
   /** In the last phase that has actors, because the application may ask until then. */
   static void atShutdown(
-      ActorSystem<?> system, Supplier<Stream<ActorRef<RaftNode.Command>>> members) {
+      ActorSystem<?> system, Supplier<Stream<ActorRef<MemberProtocol.Command>>> members) {
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
@@ -53,7 +49,7 @@ final class FinalSnapshot {
                     .thenApply(all -> Done.done()));
   }
 
-  private static CompletableFuture<Done> ask(ActorRef<RaftNode.Command> member) {
+  private static CompletableFuture<Done> ask(ActorRef<MemberProtocol.Command> member) {
     CompletableFuture<Done> done = new CompletableFuture<>();
     member.tell(new Take(() -> done.complete(Done.done())));
     return done;
@@ -85,9 +81,15 @@ final class FinalSnapshot {
     return me.settings().heartbeatInterval().toNanos();
   }
 
-  private void step(Take take, Role role) {
+  /**
+   * Goes one step towards the snapshot.
+   *
+   * @param handsOver begins or goes on with a handover of the lead, and says whether one is under
+   *     way
+   */
+  void step(Take take, BooleanSupplier handsOver, Supplier<Compaction.Transfer> transfer) {
     asked = true;
-    if (!requested && !role.handsOverForStop()) {
+    if (!requested && !handsOver.getAsBoolean()) {
       requested = true;
       me.compaction().request(me.commitIndex(), Compaction.Transfer.NONE);
     }
@@ -95,7 +97,7 @@ final class FinalSnapshot {
       me.whenDurable(take.onDone());
       return;
     }
-    me.compaction().startIfDue(requested ? Compaction.Transfer.NONE : role.transfer());
+    me.compaction().startIfDue(requested ? Compaction.Transfer.NONE : transfer.get());
     me.timers().startSingleTimer(take, take, CHECK_AGAIN);
   }
 }

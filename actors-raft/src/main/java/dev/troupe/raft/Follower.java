@@ -1,7 +1,7 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftMessage.TimeoutNow;
-import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Follower extends Following {
   Follower(Member me, Optional<String> leader) {
     super(me, leader);
     this.lateness = new Lateness(me.settings().heartbeatInterval());
-    this.timer = new NodeTimer(me, RaftNode.Timeout.SILENCE);
+    this.timer = new NodeTimer(me, MemberProtocol.Timeout.SILENCE);
     this.lastHeard = me.now();
     this.timedFrom = lastHeard;
     this.electionTimeoutNanos = me.electionTimeout().toNanos();
@@ -85,12 +85,12 @@ final class Follower extends Following {
     long silence = Math.max(me.now() - lastHeard, me.settings().electionTimeoutMin().toNanos());
     timedFrom = lastHeard;
     electionTimeoutNanos = Math.min(electionTimeoutNanos, silence + turn);
-    return onTimeout(RaftNode.Timeout.SILENCE);
+    return onTimeout(MemberProtocol.Timeout.SILENCE);
   }
 
   @Override
-  protected Behavior<Command> onTimeout(RaftNode.Timeout timeout) {
-    if (timeout != RaftNode.Timeout.SILENCE) {
+  protected Behavior<Command> onTimeout(MemberProtocol.Timeout timeout) {
+    if (timeout != MemberProtocol.Timeout.SILENCE) {
       return this;
     }
     if (lastHeard != timedFrom) { // one timeout for each silence: not the longest of several

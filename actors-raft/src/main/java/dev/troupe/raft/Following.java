@@ -1,11 +1,11 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftMessage.AppendAccepted;
 import dev.troupe.raft.RaftMessage.AppendEntries;
 import dev.troupe.raft.RaftMessage.AppendRejected;
 import dev.troupe.raft.RaftMessage.InstallSnapshot;
 import dev.troupe.raft.RaftMessage.SnapshotReply;
-import dev.troupe.raft.RaftNode.Command;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -31,8 +31,8 @@ abstract sealed class Following extends Role permits Follower, Learner {
       me.electionTimeouts().reset(); // before a follower draws its first one
       me.clockSync().onNewLeader();
     }
-    me.timers().cancel(RaftNode.Timeout.ELECTION);
-    me.timers().cancel(RaftNode.Timeout.DEADLINE);
+    me.timers().cancel(MemberProtocol.Timeout.ELECTION);
+    me.timers().cancel(MemberProtocol.Timeout.DEADLINE);
   }
 
   /** A follower, or a learner where the member cannot stand for election. */

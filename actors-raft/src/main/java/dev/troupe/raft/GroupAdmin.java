@@ -2,7 +2,6 @@ package dev.troupe.raft;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * What an operator asks of a group, and is told. Only the leader carries it out; any other member
@@ -40,19 +39,4 @@ public final class GroupAdmin {
    * configuration it has, and who leads.
    */
   public record Unknown(String why) implements Reply {}
-
-  /** Brings the group from its configuration to another one (§6). */
-  record ChangeMembers(Configuration target, ActorRef<Reply> replyTo) implements RaftNode.Command {}
-
-  /** Brings the group from whatever configuration it has to one with some more, or some less. */
-  record AlterMembers(AdminMessage.EditMembers edit, ActorRef<Reply> replyTo)
-      implements RaftNode.Command {}
-
-  /**
-   * Makes another member lead (thesis 3.10).
-   *
-   * @param target empty for the one that has most of the log
-   */
-  record TransferLeadership(Optional<String> target, ActorRef<Reply> replyTo)
-      implements RaftNode.Command {}
 }

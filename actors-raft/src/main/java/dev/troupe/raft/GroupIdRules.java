@@ -10,9 +10,6 @@ package dev.troupe.raft;
  */
 final class GroupIdRules {
 
-  /** Of a member that knows no id yet, and of an entry that proposes none. */
-  static final long NONE = 0;
-
   /** The outcome for a message. */
   enum Verdict {
     TAKE,
@@ -38,14 +35,14 @@ final class GroupIdRules {
       return Verdict.TAKE;
     } else if (log.lastIndex() == 0) { // nothing binds it, not even an id that it has heard before
       return StorageRules.provesLog(message) ? Verdict.ADOPT : Verdict.TAKE;
-    } else if (heard == NONE && !(message instanceof RaftMessage.GroupIs)) {
+    } else if (heard == Entry.NO_GROUP_ID && !(message instanceof RaftMessage.GroupIs)) {
       // Such a reply answers what was sent before the id was committed.
       return message.isCounted() ? Verdict.TAKE : Verdict.TELL;
-    } else if (state.groupId() != NONE) {
+    } else if (state.groupId() != Entry.NO_GROUP_ID) {
       return Verdict.FOREIGN;
     }
-    long first = log.baseIndex() == 0 ? log.entry(1).groupId() : NONE;
-    if (first != NONE) {
+    long first = log.baseIndex() == 0 ? log.entry(1).groupId() : Entry.NO_GROUP_ID;
+    if (first != Entry.NO_GROUP_ID) {
       return first == heard ? Verdict.ADOPT : Verdict.START_OVER;
     }
     return heard < 0 ? Verdict.UNPROVEN : Verdict.FOREIGN;

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import static dev.troupe.raft.GroupIdRules.NONE;
+import static dev.troupe.raft.Entry.NO_GROUP_ID;
 
 import dev.troupe.raft.RaftMessage.GroupIs;
 import java.util.List;
@@ -20,23 +20,25 @@ final class GroupIdentity {
 
   /** Whether a leader should propose an id. */
   boolean isLacking() {
-    return me.state().groupId() == NONE && me.setup().network().hasGroupIds();
+    return me.state().groupId() == NO_GROUP_ID && me.setup().network().hasGroupIds();
   }
 
   /** The id for a leader's next entry. */
   long propose() {
     boolean founds = me.log().lastIndex() == 0;
     if (founds) {
-      adopt(NONE);
+      adopt(NO_GROUP_ID);
     }
-    return isLacking() ? (founds ? 1 : -1) * me.setup().random().nextLong(1, Long.MAX_VALUE) : NONE;
+    return isLacking()
+        ? (founds ? 1 : -1) * me.setup().random().nextLong(1, Long.MAX_VALUE)
+        : NO_GROUP_ID;
   }
 
   void onCommitted(List<Entry> entries) {
-    if (me.state().groupId() == NONE) {
+    if (me.state().groupId() == NO_GROUP_ID) {
       entries.stream()
           .mapToLong(Entry::groupId)
-          .filter(id -> id != NONE)
+          .filter(id -> id != NO_GROUP_ID)
           .limit(1)
           .forEach(this::adopt);
     }
@@ -51,7 +53,7 @@ final class GroupIdentity {
 
   RaftMessage signed(RaftMessage message) {
     long id = me.state().groupId();
-    return id == NONE ? message : new RaftMessage.OfGroup(id, message);
+    return id == NO_GROUP_ID ? message : new RaftMessage.OfGroup(id, message);
   }
 
   /** Answers a message that is not taken, unless it is such an answer itself. */

@@ -43,7 +43,7 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
     default void afterBeat() {}
 
     /** Hands to this node's member of a group, if there is one. */
-    void toMember(String group, RaftNode.Command message);
+    void toMember(String group, MemberProtocol.Command message);
 
     /** Takes all that waits to be sent, where it is not told one by one; see {@link Gather}. */
     default void takeSends(Consumer<Send> taker) {}
@@ -93,7 +93,7 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
    *
    * @param message as its sender has written it
    */
-  record Bundled(RaftMessage message) implements RaftNode.Command {}
+  record Bundled(RaftMessage message) implements MemberProtocol.Command {}
 
   /** Of a hundred bytes or so each, they fit into a frame of Artery. */
   private static final int MOST_BEATS = 1024;

@@ -11,7 +11,7 @@ final class HeartbeatTimer {
   HeartbeatTimer(Member me) {
     this.me = me;
     this.lateness = new Lateness(me.settings().heartbeatInterval());
-    this.timer = new NodeTimer(me, RaftNode.Timeout.HEARTBEAT);
+    this.timer = new NodeTimer(me, MemberProtocol.Timeout.HEARTBEAT);
   }
 
   void start() {

@@ -3,13 +3,13 @@ package dev.troupe.raft;
 import dev.troupe.raft.ClientMessage.Propose;
 import dev.troupe.raft.ClientMessage.Read;
 import dev.troupe.raft.ClientMessage.Refusal;
+import dev.troupe.raft.MemberProtocol.Command;
+import dev.troupe.raft.MemberProtocol.Timeout;
 import dev.troupe.raft.RaftEvent.EntriesAppended;
 import dev.troupe.raft.RaftMessage.AppendAccepted;
 import dev.troupe.raft.RaftMessage.AppendRejected;
 import dev.troupe.raft.RaftMessage.ReadIndex;
 import dev.troupe.raft.RaftMessage.SnapshotReply;
-import dev.troupe.raft.RaftNode.Command;
-import dev.troupe.raft.RaftNode.Timeout;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.List;
 import java.util.Optional;
@@ -172,7 +172,7 @@ final class Leader extends Role {
   private void scheduleFlush() {
     if (!flushScheduled) {
       flushScheduled = true;
-      me.context().getSelf().tell(RaftNode.Flush.INSTANCE);
+      me.context().getSelf().tell(MemberProtocol.Flush.INSTANCE);
     }
   }
 
@@ -335,20 +335,20 @@ final class Leader extends Role {
     change.step();
     boolean settled = me.commitIndex() >= me.state().configurationIndex();
     if (settled && !me.isVoter()) { // §6: steps down once C_new is committed
-      me.context().getSelf().tell(RaftNode.Timeout.REMOVED);
+      me.context().getSelf().tell(MemberProtocol.Timeout.REMOVED);
     }
   }
 
   // ---- who is in the group, and who leads it
 
   @Override
-  protected Behavior<Command> onChangeMembers(GroupAdmin.ChangeMembers ask) {
+  protected Behavior<Command> onChangeMembers(AdminMessage.ChangeMembers ask) {
     change.begin(ask);
     return this;
   }
 
   @Override
-  protected Behavior<Command> onTransferLeadership(GroupAdmin.TransferLeadership ask) {
+  protected Behavior<Command> onTransferLeadership(AdminMessage.TransferLeadership ask) {
     appendBatch();
     replicator.release(); // clients wait until the successor has the whole log
     transfer.begin(ask);

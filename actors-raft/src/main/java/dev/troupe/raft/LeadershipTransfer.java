@@ -11,7 +11,7 @@ final class LeadershipTransfer {
 
   private final Member me;
   private final Replicator replicator;
-  private Optional<GroupAdmin.TransferLeadership> ask = Optional.empty();
+  private Optional<AdminMessage.TransferLeadership> ask = Optional.empty();
   private String target = "";
   private long deadline;
   private boolean everSent;
@@ -35,7 +35,7 @@ final class LeadershipTransfer {
     return everSent;
   }
 
-  void begin(GroupAdmin.TransferLeadership wish) {
+  void begin(AdminMessage.TransferLeadership wish) {
     Optional<String> chosen = wish.target().or(replicator::mostAdvancedVoter);
     if (isUnderWay()) {
       wish.replyTo().tell(new GroupAdmin.Refused("a transfer is under way"));

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Command;
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
@@ -23,7 +23,7 @@ final class Learner extends Following {
   }
 
   @Override
-  protected Behavior<Command> onTimeout(RaftNode.Timeout timeout) {
+  protected Behavior<Command> onTimeout(MemberProtocol.Timeout timeout) {
     return this;
   }
 }

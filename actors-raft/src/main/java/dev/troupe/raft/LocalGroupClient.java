@@ -8,7 +8,7 @@ import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The way from any thread to the node's client actor. */
-record LocalGroupClient(String group, ActorRef<RaftClient.Command> actor, ClientBounds bounds)
+record LocalGroupClient(String group, ActorRef<ClientCommand> actor, ClientBounds bounds)
     implements GroupClient {
 
   @Override

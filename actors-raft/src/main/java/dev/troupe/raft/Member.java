@@ -25,8 +25,8 @@ final class Member {
   private static final long MOST_SAVED_BYTES = 32L << 20;
 
   private final RaftSetup setup;
-  private final ActorContext<RaftNode.Command> context;
-  private final TimerScheduler<RaftNode.Command> timers;
+  private final ActorContext<MemberProtocol.Command> context;
+  private final TimerScheduler<MemberProtocol.Command> timers;
   private final Parent life;
   private final RaftState state;
   private final Durability durability;
@@ -65,8 +65,8 @@ final class Member {
 
   Member(
       RaftSetup setup,
-      ActorContext<RaftNode.Command> context,
-      TimerScheduler<RaftNode.Command> timers,
+      ActorContext<MemberProtocol.Command> context,
+      TimerScheduler<MemberProtocol.Command> timers,
       Parent life,
       org.apache.pekko.actor.ActorRef storage,
       RaftState state,
@@ -130,11 +130,11 @@ final class Member {
     return setup.settings();
   }
 
-  ActorContext<RaftNode.Command> context() {
+  ActorContext<MemberProtocol.Command> context() {
     return context;
   }
 
-  TimerScheduler<RaftNode.Command> timers() {
+  TimerScheduler<MemberProtocol.Command> timers() {
     return timers;
   }
 
@@ -410,7 +410,7 @@ final class Member {
     electionsBegun += role == RoleName.CANDIDATE ? 1 : 0;
     electionsWon += role == RoleName.LEADER ? 1 : 0;
     setup.observer().became(self(), role, leader, state);
-    setup.client().tell(new RaftNode.RoleChanged(self(), role, state.term(), leader));
+    setup.client().tell(new MemberProtocol.RoleChanged(self(), role, state.term(), leader));
     leader.ifPresent(succession::onLeader);
     leader.ifPresent(desk::onLeader);
   }
@@ -498,7 +498,7 @@ final class Member {
   }
 
   /** Unless a snapshot that is on its way to the applier replaces that state. */
-  void onDiverged(Divergence.Found found, Optional<String> leader) {
+  void onDiverged(DivergenceFound found, Optional<String> leader) {
     if (found.restoredIndex() == restoringTo) {
       divergence.onFound(found, leader);
     }

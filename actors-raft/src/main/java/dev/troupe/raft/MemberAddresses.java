@@ -14,6 +14,9 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class MemberAddresses {
 
+  /** The route to a member whose address another node has taken. */
+  public static final String NOWHERE = "";
+
   private final String self;
   private final Map<String, String> configured;
   private volatile boolean joining;

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Command;
+import dev.troupe.raft.MemberProtocol.Command;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -10,11 +10,9 @@ import org.apache.pekko.annotation.InternalApi;
 /** Controls a node's member for a host that learns the voters only after the member's start. */
 @InternalApi
 public final class MemberControl {
-  /** The route to a member whose address another node has taken. */
-  public static final String NOWHERE = "";
 
   /** Runs on the member's thread, in whichever role it has. */
-  sealed interface Request extends Command {
+  interface Request extends Command {
     Behavior<Command> at(Role role);
   }
 
@@ -28,8 +26,12 @@ public final class MemberControl {
 
   /** Lets the member's status say why the host does not {@link #found} the group yet. */
   public void explain(String obstacle) {
-    Role.Task task = role -> role.me.founding().explain(obstacle);
-    member.tell(task);
+    Request request =
+        role -> {
+          role.me.founding().explain(obstacle);
+          return role;
+        };
+    member.tell(request);
   }
 
   /**
@@ -75,7 +77,7 @@ public final class MemberControl {
         return role;
       }
       return role.onChangeMembers(
-          new GroupAdmin.ChangeMembers(edit.apply(role.me.configuration()), replyTo));
+          new AdminMessage.ChangeMembers(edit.apply(role.me.configuration()), replyTo));
     }
   }
 }

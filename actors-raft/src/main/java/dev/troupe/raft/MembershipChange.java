@@ -31,7 +31,7 @@ final class MembershipChange {
     this.append = append;
   }
 
-  void begin(GroupAdmin.ChangeMembers ask) {
+  void begin(AdminMessage.ChangeMembers ask) {
     if (target != null && isCommitted()) {
       MembershipRules.withdrawn(me.configuration(), target, ask.target())
           .map(

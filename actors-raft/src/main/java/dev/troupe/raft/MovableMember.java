@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Command;
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class MovableMember {
   }
 
   private final ActorRef<Command> member;
-  private final ActorRef<RaftClient.Command> client;
+  private final ActorRef<ClientCommand> client;
   private final GroupClient calls;
   private final BiConsumer<Map<String, String>, Optional<String>> locate;
   private volatile boolean away;
@@ -30,7 +30,7 @@ public final class MovableMember {
 
   MovableMember(
       ActorRef<Command> member,
-      ActorRef<RaftClient.Command> client,
+      ActorRef<ClientCommand> client,
       GroupClient calls,
       BiConsumer<Map<String, String>, Optional<String>> locate) {
     this.member = member;
@@ -45,7 +45,7 @@ public final class MovableMember {
 
   /** A member that recovers its storage answers afterwards. */
   public void status(ActorRef<RaftStatus> replyTo) {
-    member.tell(new RaftNode.GetStatus(replyTo));
+    member.tell(new MemberProtocol.GetStatus(replyTo));
   }
 
   /** Where nodes run now. The member also answers the clients of these nodes. */
@@ -84,7 +84,7 @@ public final class MovableMember {
 
   /** As {@link Raft#transferLeadership}. */
   public void handOver(String target, ActorRef<GroupAdmin.Reply> replyTo) {
-    member.tell(new GroupAdmin.TransferLeadership(Optional.of(target), replyTo));
+    member.tell(new AdminMessage.TransferLeadership(Optional.of(target), replyTo));
   }
 
   /**
@@ -113,7 +113,7 @@ public final class MovableMember {
       Configuration now = role.me.configuration();
       boolean strays = !target.voters().keySet().containsAll(now.learners().keySet());
       Configuration next = strays ? Configuration.of(now.voters()) : target;
-      return role.onChangeMembers(new GroupAdmin.ChangeMembers(next, replyTo));
+      return role.onChangeMembers(new AdminMessage.ChangeMembers(next, replyTo));
     }
   }
 

@@ -12,10 +12,10 @@ final class NodeTimer {
   private static final Runnable NOTHING = () -> {};
 
   private final Member me;
-  private final RaftNode.Timeout message;
+  private final MemberProtocol.Timeout message;
   private Runnable leaveShared = NOTHING;
 
-  NodeTimer(Member me, RaftNode.Timeout message) {
+  NodeTimer(Member me, MemberProtocol.Timeout message) {
     this.me = me;
     this.message = message;
   }

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Timeout;
+import dev.troupe.raft.MemberProtocol.Timeout;
 
 /**
  * Paces what a busy leader of a {@linkplain RaftNetwork#isThrifty thrifty} group sends. The

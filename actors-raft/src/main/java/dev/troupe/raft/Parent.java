@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftNode.Command;
+import dev.troupe.raft.MemberProtocol.Command;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**

@@ -33,7 +33,7 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
   private final ActorRef<HeartbeatHub.Command> hub;
   private final ActorRef<SharedBeat.Command> beat;
   private final Map<String, ActorRef<HeartbeatHub.Command>> peers = new ConcurrentHashMap<>();
-  private final Map<String, ActorRef<RaftNode.Command>> members = new ConcurrentHashMap<>();
+  private final Map<String, ActorRef<MemberProtocol.Command>> members = new ConcurrentHashMap<>();
   private final AtomicInteger groups = new AtomicInteger();
   private final AtomicInteger recovering = new AtomicInteger();
   private final TimerWheel wheel;
@@ -62,12 +62,12 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
         system.systemActorOf(
             HeartbeatHub.create(this, settings, heartbeatInterval),
             NAME,
-            DispatcherSelector.fromConfig(Raft.DISPATCHER));
+            DispatcherSelector.fromConfig(RaftSettings.DISPATCHER));
     this.beat =
         system.systemActorOf(
             SharedBeat.create(this, heartbeatInterval),
             "shared-raft-beat",
-            DispatcherSelector.fromConfig(Raft.DISPATCHER));
+            DispatcherSelector.fromConfig(RaftSettings.DISPATCHER));
     lanes.ifPresent(ours -> ours.register(NAME, hub.unsafeUpcast()));
   }
 
@@ -86,7 +86,7 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
   }
 
   /** This node has a member of one more group. */
-  void add(String group, ActorRef<RaftNode.Command> member) {
+  void add(String group, ActorRef<MemberProtocol.Command> member) {
     members.put(group, member);
     groups.incrementAndGet();
   }
@@ -127,7 +127,7 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
    *
    * @return what takes that back; empty if there is no such member
    */
-  Optional<Runnable> remind(String group, RaftNode.Timeout message, Duration after) {
+  Optional<Runnable> remind(String group, MemberProtocol.Timeout message, Duration after) {
     Runnable begin = () -> hub.tell(HeartbeatHub.Turn.BEGIN);
     return Optional.ofNullable(members.get(group))
         .map(member -> wheel.add(member, message, after, begin));
@@ -202,8 +202,8 @@ final class PekkoHub implements HeartbeatHub.Links, NodeBeat {
   }
 
   @Override
-  public void toMember(String group, RaftNode.Command message) {
-    ActorRef<RaftNode.Command> member = members.get(group);
+  public void toMember(String group, MemberProtocol.Command message) {
+    ActorRef<MemberProtocol.Command> member = members.get(group);
     if (member != null) {
       member.tell(message);
     }

@@ -163,7 +163,7 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   private String move(String node, String old, String address) {
-    if (address.equals(MemberControl.NOWHERE) || address.equals(system.address().toString())) {
+    if (address.equals(MemberAddresses.NOWHERE) || address.equals(system.address().toString())) {
       members.remove(node);
       clients.remove(node);
       return null;
@@ -186,7 +186,7 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   /** This node's own actors; until they are known what is sent to them is lost. */
-  void local(ActorRef<RaftNode.Command> member, ActorRef<RaftClient.Command> client) {
+  void local(ActorRef<MemberProtocol.Command> member, ActorRef<ClientCommand> client) {
     members.put(self, member.unsafeUpcast());
     lanes.ifPresent(
         ours -> {
@@ -219,7 +219,7 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public Optional<Runnable> remind(Object message, Duration after) {
-    return hub.isOn() && message instanceof RaftNode.Timeout timeout
+    return hub.isOn() && message instanceof MemberProtocol.Timeout timeout
         ? hub.remind(group, timeout, after)
         : Optional.empty();
   }

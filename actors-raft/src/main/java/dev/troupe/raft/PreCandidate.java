@@ -1,8 +1,8 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftMessage.RequestVote;
 import dev.troupe.raft.RaftMessage.VoteReply;
-import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -35,7 +35,7 @@ final class PreCandidate extends Role {
   private void startTimer() {
     me.timers()
         .startSingleTimer(
-            RaftNode.Timeout.ELECTION, RaftNode.Timeout.ELECTION, me.electionTimeout());
+            MemberProtocol.Timeout.ELECTION, MemberProtocol.Timeout.ELECTION, me.electionTimeout());
   }
 
   @Override
@@ -85,8 +85,8 @@ final class PreCandidate extends Role {
   }
 
   @Override
-  protected Behavior<Command> onTimeout(RaftNode.Timeout timeout) {
-    if (timeout != RaftNode.Timeout.ELECTION) {
+  protected Behavior<Command> onTimeout(MemberProtocol.Timeout timeout) {
+    if (timeout != MemberProtocol.Timeout.ELECTION) {
       return this;
     }
     me.electionTimeouts().stoodInVain();

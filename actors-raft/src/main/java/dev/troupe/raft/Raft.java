@@ -54,9 +54,6 @@ public final class Raft implements Extension {
   private static final String REF_COMPRESSION =
       "pekko.remote.artery.advanced.compression.actor-refs.max";
 
-  /** Of members, their storage, and clients. */
-  static final String DISPATCHER = "troupe.raft.dispatcher";
-
   private static final String FRAME_SIZE = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final String INCLUDE =
       "; for the usual settings, begin application.conf with: include \"troupe-embedded\"";
@@ -66,7 +63,7 @@ public final class Raft implements Extension {
   private record Started(
       String self,
       PekkoNetwork network,
-      ActorRef<RaftNode.Command> member,
+      ActorRef<MemberProtocol.Command> member,
       ClientBounds bounds,
       GroupClient client) {}
 
@@ -165,12 +162,12 @@ public final class Raft implements Extension {
     ClientSetup clientSetup =
         new ClientSetup(
             spec.group(), spec.self(), settings, RaftClock.system(), random(), network, bounds);
-    ActorRef<RaftClient.Command> client = startClient(clientSetup);
-    ActorRef<RaftNode.Command> member =
+    ActorRef<ClientCommand> client = startClient(clientSetup);
+    ActorRef<MemberProtocol.Command> member =
         system.systemActorOf(
             supervised(memberSetup(spec, network, client), settings),
             network.memberName(),
-            DispatcherSelector.fromConfig(DISPATCHER));
+            DispatcherSelector.fromConfig(RaftSettings.DISPATCHER));
     network.local(member, client);
     GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
     groups.put(spec.group(), new Started(spec.self(), network, member, bounds, calls));
@@ -232,11 +229,11 @@ public final class Raft implements Extension {
     return new RemoteGroup(links, startClient(setup), bounds);
   }
 
-  private ActorRef<RaftClient.Command> startClient(ClientSetup setup) {
+  private ActorRef<ClientCommand> startClient(ClientSetup setup) {
     return system.systemActorOf(
         RaftClient.create(setup),
         PekkoNetwork.clientName(setup.group()),
-        DispatcherSelector.fromConfig(DISPATCHER));
+        DispatcherSelector.fromConfig(RaftSettings.DISPATCHER));
   }
 
   /**
@@ -323,7 +320,7 @@ public final class Raft implements Extension {
   }
 
   private RaftSetup memberSetup(
-      GroupSpec spec, RaftNetwork network, ActorRef<RaftClient.Command> client) {
+      GroupSpec spec, RaftNetwork network, ActorRef<ClientCommand> client) {
     Path folder = settings.snapshots().dir().resolve(spec.group()).resolve(spec.self());
     return new RaftSetup(
         spec.group(),
@@ -383,7 +380,7 @@ public final class Raft implements Extension {
    * machine failed would fail again, at the same entry, and one whose snapshot is damaged would
    * find it so again: it stops, by itself ({@link StopsForGood}).
    */
-  static Behavior<RaftNode.Command> supervised(RaftSetup setup, RaftSettings settings) {
+  static Behavior<MemberProtocol.Command> supervised(RaftSetup setup, RaftSettings settings) {
     return Behaviors.supervise(RaftNode.create(setup))
         .onFailure(
             Exception.class,
@@ -433,10 +430,14 @@ public final class Raft implements Extension {
   /** What waits in this node's client of a group; nothing, if the group was not started here. */
   public ClientQueue clientQueue(String group) {
     if (remote.containsKey(group)) {
-      return remote.get(group).queue();
+      return queueOf(remote.get(group).bounds());
     }
     Started started = groups.get(group);
-    return started == null ? new ClientQueue(0, 0) : started.bounds().queue();
+    return started == null ? new ClientQueue(0, 0) : queueOf(started.bounds());
+  }
+
+  private static ClientQueue queueOf(ClientBounds bounds) {
+    return new ClientQueue(bounds.waitingCalls(), bounds.waitingBytes());
   }
 
   /**
@@ -509,7 +510,8 @@ public final class Raft implements Extension {
       return CompletableFuture.completedFuture(silent(group, started));
     }
     CompletionStage<RaftStatus> answer =
-        AskPattern.ask(started.member(), RaftNode.GetStatus::new, timeout, system.scheduler());
+        AskPattern.ask(
+            started.member(), MemberProtocol.GetStatus::new, timeout, system.scheduler());
     // Without an executor Pekko's stage takes the default one: with two processors a new thread.
     return answer
         .handleAsync(

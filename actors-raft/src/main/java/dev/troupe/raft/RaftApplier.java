@@ -84,22 +84,17 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
    *
    * @param nextDeadline log time at which something expires next
    */
-  record Applied(long index, long nextDeadline) implements RaftNode.Command {}
+  record Applied(long index, long nextDeadline) implements MemberProtocol.Command {}
 
   /** Asks the member for a snapshot of the entries up to this index or a later one. */
-  record SnapshotWanted(long index) implements Role.Task {
-    @Override
-    public void at(Role role) {
-      role.me.compaction().request(index, role.transfer());
-    }
-  }
+  record SnapshotWanted(long index) implements MemberProtocol.Command {}
 
   /** Told to the member after each batch of queries: how many it held. */
-  record Answered(int queries) implements RaftNode.Command {}
+  record Answered(int queries) implements MemberProtocol.Command {}
 
   /** Told to the member when the snapshot is on disk, or why it is not. */
   record SnapshotTaken(SnapshotMeta snapshot, Optional<String> failure)
-      implements RaftNode.Command {}
+      implements MemberProtocol.Command {}
 
   /** Told to itself. */
   record SlowAnswered(QueryRunner.Asked query, Optional<byte[]> reply, Optional<Throwable> failure)

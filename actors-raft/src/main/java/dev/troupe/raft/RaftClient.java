@@ -25,34 +25,31 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * their callers did not number are numbered in a session of the client's own, so that none is
  * executed twice.
  */
-final class RaftClient extends AbstractBehavior<RaftClient.Command> {
-
-  /** All that it accepts. */
-  interface Command {}
+final class RaftClient extends AbstractBehavior<ClientCommand> {
 
   /** Calls of this node. */
-  record Submit(List<? extends Call> calls) implements Command {}
+  record Submit(List<? extends Call> calls) implements ClientCommand {}
 
   /** Calls of this node for which there was no room. */
-  record Refuse(List<? extends Call> calls) implements Command {}
+  record Refuse(List<? extends Call> calls) implements ClientCommand {}
 
   /** Who leads, from now on in place of what this node's member says. */
-  record Follow(Optional<String> leader, long term) implements Command {}
+  record Follow(Optional<String> leader, long term) implements ClientCommand {}
 
   /** Ends that. */
-  enum FollowMember implements Command {
+  enum FollowMember implements ClientCommand {
     INSTANCE
   }
 
-  private enum Flush implements Command {
+  private enum Flush implements ClientCommand {
     INSTANCE
   }
 
-  private enum Tick implements Command {
+  private enum Tick implements ClientCommand {
     INSTANCE
   }
 
-  private enum KeepAlive implements Command {
+  private enum KeepAlive implements ClientCommand {
     INSTANCE
   }
 
@@ -62,7 +59,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   private static final long SHORTEST_TICK = Duration.ofMillis(20).toNanos();
 
   private final ClientSetup setup;
-  private final TimerScheduler<Command> timers;
+  private final TimerScheduler<ClientCommand> timers;
   private final WriteStream writes;
   private final ReadQueue reads;
   private final ReplyAssembly parts;
@@ -70,14 +67,14 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   private long leaderTerm;
   private boolean followsMember = true;
   private boolean memberServes = true; // presumed anew with each leader
-  private Optional<RaftNode.RoleChanged> ofMember = Optional.empty();
+  private Optional<MemberProtocol.RoleChanged> ofMember = Optional.empty();
   private boolean flushScheduled;
   private boolean ticking;
   private long tickDue;
 
   private RaftClient(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
+      ActorContext<ClientCommand> context,
+      TimerScheduler<ClientCommand> timers,
       ClientSetup setup,
       ReplyAssembly parts) {
     super(context);
@@ -96,17 +93,17 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         quarter.toDays() > 0 ? Duration.ofDays(1) : quarter);
   }
 
-  static Behavior<Command> create(ClientSetup setup) {
+  static Behavior<ClientCommand> create(ClientSetup setup) {
     return create(setup, new ReplyAssembly());
   }
 
-  static Behavior<Command> create(ClientSetup setup, ReplyAssembly parts) {
+  static Behavior<ClientCommand> create(ClientSetup setup, ReplyAssembly parts) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new RaftClient(context, timers, setup, parts)));
   }
 
   @Override
-  public Receive<Command> createReceive() {
+  public Receive<ClientCommand> createReceive() {
     return newReceiveBuilder()
         .onMessage(Submit.class, this::onSubmit)
         .onMessage(Refuse.class, this::onRefuse)
@@ -118,7 +115,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         .onMessage(ReadRefused.class, this::onReadRefused)
         .onMessage(QueryFailed.class, this::onQueryFailed)
         .onMessage(ClientMessage.NotServing.class, this::onNotServing)
-        .onMessage(RaftNode.RoleChanged.class, this::onRoleChanged)
+        .onMessage(MemberProtocol.RoleChanged.class, this::onRoleChanged)
         .onMessage(Follow.class, this::onFollow)
         .onMessage(FollowMember.class, again -> onFollowMember())
         .onMessage(Tick.class, tick -> onTick())
@@ -126,13 +123,13 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         .build();
   }
 
-  private Behavior<Command> onRefuse(Refuse refuse) {
+  private Behavior<ClientCommand> onRefuse(Refuse refuse) {
     setup.bounds().refuse(refuse.calls());
     setup.bounds().leaveRefused(refuse.calls().size());
     return this;
   }
 
-  private Behavior<Command> onSubmit(Submit submit) {
+  private Behavior<ClientCommand> onSubmit(Submit submit) {
     for (Call call : submit.calls()) {
       int size = call.payload().length;
       if (size > setup.settings().maxCommandBytes()) {
@@ -173,7 +170,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     }
   }
 
-  private Behavior<Command> onFlush() {
+  private Behavior<ClientCommand> onFlush() {
     flushScheduled = false;
     setup.bounds().runAfterwards();
     leader.ifPresent(
@@ -185,7 +182,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onAnswers(Answers answers) {
+  private Behavior<ClientCommand> onAnswers(Answers answers) {
     if (writes.isOurs(answers.incarnation())) {
       for (Answer answer : answers.answers()) {
         writes.onAnswer(answer);
@@ -195,13 +192,13 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onReadAnswers(ReadAnswers answers) {
+  private Behavior<ClientCommand> onReadAnswers(ReadAnswers answers) {
     reads.onAnswers(answers);
     scheduleFlush();
     return this;
   }
 
-  private Behavior<Command> onReplyPart(ReplyPart part) {
+  private Behavior<ClientCommand> onReplyPart(ReplyPart part) {
     boolean awaited = isAwaited(part.query(), part.number(), part.place());
     if (!writes.isOurs(part.incarnation()) || !awaited) {
       return this;
@@ -228,7 +225,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return query ? reads.isAwaited(number, place) : writes.isAwaited(number);
   }
 
-  private Behavior<Command> onFrameRefused(FrameRefused refused) {
+  private Behavior<ClientCommand> onFrameRefused(FrameRefused refused) {
     if (writes.isOurs(refused.incarnation()) && writes.onRefused(refused)) {
       if (refused.reason() == Refusal.GAP) {
         writes.startOver();
@@ -241,7 +238,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onReadRefused(ReadRefused refused) {
+  private Behavior<ClientCommand> onReadRefused(ReadRefused refused) {
     if (reads.onRefused(refused) && !follow(refused.leader(), refused.term())) {
       reads.pause();
       startTick();
@@ -277,19 +274,19 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     }
   }
 
-  private Behavior<Command> onNotServing(ClientMessage.NotServing notServing) {
+  private Behavior<ClientCommand> onNotServing(ClientMessage.NotServing notServing) {
     setup.bounds().onNotServing(notServing.why());
     memberServes &= !notServing.member().equals(setup.node());
     return this;
   }
 
-  private Behavior<Command> onQueryFailed(QueryFailed failed) {
+  private Behavior<ClientCommand> onQueryFailed(QueryFailed failed) {
     reads.onFailed(failed);
     scheduleFlush();
     return this;
   }
 
-  private Behavior<Command> onRoleChanged(RaftNode.RoleChanged changed) {
+  private Behavior<ClientCommand> onRoleChanged(MemberProtocol.RoleChanged changed) {
     ofMember = Optional.of(changed);
     if (followsMember) {
       hear(changed.leader(), changed.term());
@@ -297,14 +294,14 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onFollow(Follow told) {
+  private Behavior<ClientCommand> onFollow(Follow told) {
     followsMember = false;
     // The client may have heard of a later term than its caller, and would take this for old news.
     hear(told.leader(), told.leader().isPresent() ? told.term() : Long.MAX_VALUE);
     return this;
   }
 
-  private Behavior<Command> onFollowMember() {
+  private Behavior<ClientCommand> onFollowMember() {
     followsMember = true;
     ofMember.ifPresent(last -> hear(last.leader(), last.term()));
     return this;
@@ -321,7 +318,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     }
   }
 
-  private Behavior<Command> onTick() {
+  private Behavior<ClientCommand> onTick() {
     ticking = false;
     boolean writesGoOn = writes.onTick();
     boolean readsGoOn = reads.onTick();
@@ -337,7 +334,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onKeepAlive() {
+  private Behavior<ClientCommand> onKeepAlive() {
     writes.keepAlive();
     scheduleFlush();
     return this;

@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 
 /** What members of a group say to each other (Figures 2 and 13). */
-sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
+sealed interface RaftMessage extends MemberProtocol.Command, KryoMessage {
 
   /** The member that sent it. */
   String from();

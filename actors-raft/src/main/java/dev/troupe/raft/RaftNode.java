@@ -1,8 +1,8 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.MemberProtocol.Command;
+import dev.troupe.raft.MemberProtocol.StorageFailed;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -18,50 +18,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * MembershipRules}); the roles carry out.
  */
 final class RaftNode {
-
-  /** All that a member accepts. */
-  interface Command {}
-
-  /** Timers. */
-  enum Timeout implements Command {
-    /** Of a pre-candidate or a candidate. */
-    ELECTION,
-    /** To look whether a follower has heard of its leader. */
-    SILENCE,
-    HEARTBEAT,
-    DEADLINE,
-    /** To look after a round of confirmations that takes long. */
-    ROUND,
-    /** Ends a period of {@link Pacing}. */
-    PACING,
-    /** Sent to itself by a leader that has no say in its group any more. */
-    REMOVED
-  }
-
-  /** Sent to itself behind what is in the mailbox already: that goes out together. */
-  enum Flush implements Command {
-    INSTANCE
-  }
-
-  /** Asks how this member stands. */
-  record GetStatus(ActorRef<RaftStatus> replyTo) implements Command {}
-
-  /**
-   * How a member's place in its group has changed.
-   *
-   * @param leader the leader of this term, where known
-   */
-  record RoleChanged(String member, RoleName role, long term, Optional<String> leader)
-      implements RaftClient.Command {}
-
-  /** The storage could not write or read; the member starts again from what is on disk. */
-  static final class StorageFailed extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    StorageFailed(String member) {
-      super("the storage of " + member + " has stopped; see the log of the journal for its reason");
-    }
-  }
 
   private static final int STASH = 4096;
 
@@ -89,7 +45,7 @@ final class RaftNode {
         Adapter.actorOf(
             context,
             RaftStorage.props(life, setup.persistenceId(), setup.settings().storage())
-                .withDispatcher(Raft.DISPATCHER),
+                .withDispatcher(RaftSettings.DISPATCHER),
             "storage");
     Adapter.watch(context, storage);
     return Behaviors.receive(Command.class)

@@ -31,6 +31,9 @@ public record RaftSettings(
     Storage storage,
     LaneLimits lane) {
 
+  /** The dispatcher of members, their storage, and clients. */
+  static final String DISPATCHER = "troupe.raft.dispatcher";
+
   static boolean isThrifty(Config config, String group) {
     String key = PATH + "thrifty.\"" + group + '"';
     return !config.hasPath(key) || config.getBoolean(key);

@@ -26,7 +26,7 @@ record RaftSetup(
     SnapshotFiles snapshots,
     Supplier<StateMachine> stateMachine,
     boolean quickMachine,
-    ActorRef<? super RaftNode.RoleChanged> client,
+    ActorRef<? super MemberProtocol.RoleChanged> client,
     RaftObserver observer,
     NodeBudget.Share share) {
 
@@ -43,7 +43,7 @@ record RaftSetup(
       RaftNetwork network,
       SnapshotFiles snapshots,
       Supplier<StateMachine> stateMachine,
-      ActorRef<? super RaftNode.RoleChanged> client,
+      ActorRef<? super MemberProtocol.RoleChanged> client,
       RaftObserver observer) {
     this(
         group,
@@ -86,7 +86,7 @@ record RaftSetup(
 
   /** Where its state machine runs. */
   String applyDispatcher() {
-    return quickMachine ? Raft.DISPATCHER : APPLY_DISPATCHER;
+    return quickMachine ? RaftSettings.DISPATCHER : APPLY_DISPATCHER;
   }
 
   String persistenceId() {

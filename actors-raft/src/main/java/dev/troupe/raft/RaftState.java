@@ -17,7 +17,7 @@ final class RaftState {
   private long term;
   private String votedFor;
   private long storage = StorageIds.ORIGINAL;
-  private long groupId = GroupIdRules.NONE;
+  private long groupId = Entry.NO_GROUP_ID;
   private boolean blank = true;
   private SnapshotMeta snapshot = SnapshotMeta.NONE;
   private final RaftLog log = new RaftLog();
@@ -117,7 +117,7 @@ final class RaftState {
       check(blank, "an id for a storage that is in use");
       storage = drawn.storage();
     } else if (event instanceof RaftEvent.GroupIdLearnt learnt) {
-      check(groupId == GroupIdRules.NONE || log.lastIndex() == 0, "a second id for a log");
+      check(groupId == Entry.NO_GROUP_ID || log.lastIndex() == 0, "a second id for a log");
       groupId = learnt.id();
     }
     blank &= event instanceof RaftEvent.TermAdvanced;
@@ -200,7 +200,7 @@ final class RaftState {
         Entries.NONE,
         Configuration.NONE,
         id,
-        GroupIdRules.NONE);
+        Entry.NO_GROUP_ID);
   }
 
   static RaftState restore(Saved saved) {
@@ -252,7 +252,7 @@ final class RaftState {
           Entries.NONE,
           Configuration.NONE,
           StorageIds.ORIGINAL,
-          GroupIdRules.NONE);
+          Entry.NO_GROUP_ID);
     }
   }
 }

@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 abstract class RaftStorage extends AbstractPersistentActor {
 
   /** The state as it was before the start; sent once, before all else. */
-  record Recovered(RaftState state) implements RaftNode.Command {}
+  record Recovered(RaftState state) implements MemberProtocol.Command {}
 
   /** The write under way is on disk. */
-  enum Persisted implements RaftNode.Command {
+  enum Persisted implements MemberProtocol.Command {
     INSTANCE
   }
 
@@ -50,7 +50,7 @@ abstract class RaftStorage extends AbstractPersistentActor {
   record Erase(RaftState.Saved rest) {}
 
   /** That state is on disk. */
-  enum Erased implements RaftNode.Command {
+  enum Erased implements MemberProtocol.Command {
     INSTANCE
   }
 

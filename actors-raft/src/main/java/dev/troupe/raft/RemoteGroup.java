@@ -17,10 +17,10 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class RemoteGroup implements GroupClient {
   private final Links links;
-  private final ActorRef<RaftClient.Command> actor;
+  private final ActorRef<ClientCommand> actor;
   private final LocalGroupClient calls;
 
-  RemoteGroup(Links links, ActorRef<RaftClient.Command> actor, ClientBounds bounds) {
+  RemoteGroup(Links links, ActorRef<ClientCommand> actor, ClientBounds bounds) {
     this.links = links;
     this.actor = actor;
     this.calls = new LocalGroupClient(links.group, actor, bounds);
@@ -52,8 +52,8 @@ public final class RemoteGroup implements GroupClient {
     calls.submit(some);
   }
 
-  Raft.ClientQueue queue() {
-    return calls.bounds().queue();
+  ClientBounds bounds() {
+    return calls.bounds();
   }
 
   /** Through Pekko's remoting. The client's name is its address, where members send replies. */

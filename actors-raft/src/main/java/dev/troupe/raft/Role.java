@@ -1,13 +1,14 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.MemberProtocol.Command;
 import dev.troupe.raft.RaftMessage.AppendEntries;
 import dev.troupe.raft.RaftMessage.InstallSnapshot;
 import dev.troupe.raft.RaftMessage.RequestVote;
 import dev.troupe.raft.RaftMessage.SnapshotReply;
 import dev.troupe.raft.RaftMessage.VoteReply;
-import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.PostStop;
@@ -23,11 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * its role's row of the transition table, and overrides what it answers otherwise.
  */
 abstract class Role extends AbstractBehavior<Command> {
-
-  /** A message that carries itself out in whichever role the member has, and changes no role. */
-  interface Task extends Command {
-    void at(Role role);
-  }
 
   protected final Member me;
 
@@ -76,37 +72,52 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(ClientMessage.Propose.class, this::onPropose)
         .onMessage(ClientMessage.Read.class, this::onRead)
         .onMessage(ClientMessage.FetchReply.class, this::onFetchReply)
-        .onMessage(RaftNode.Flush.class, m -> onFlush())
-        .onMessage(RaftNode.Timeout.class, this::onTimeout)
+        .onMessage(MemberProtocol.Flush.class, m -> onFlush())
+        .onMessage(MemberProtocol.Timeout.class, this::onTimeout)
         .onMessage(SnapshotReceiver.Written.class, this::onChunkWritten)
         .onMessage(SnapshotSender.ChunkRead.class, this::onChunkRead)
         .onMessage(RaftApplier.SnapshotTaken.class, this::onSnapshotTaken)
-        .onMessage(RaftNode.GetStatus.class, this::onGetStatus)
-        .onMessage(GroupAdmin.ChangeMembers.class, this::onChangeMembers)
-        .onMessage(GroupAdmin.AlterMembers.class, this::onAlterMembers)
-        .onMessage(GroupAdmin.TransferLeadership.class, this::onTransferLeadership)
+        .onMessage(MemberProtocol.GetStatus.class, this::onGetStatus)
+        .onMessage(AdminMessage.ChangeMembers.class, this::onChangeMembers)
+        .onMessage(AdminMessage.AlterMembers.class, this::onAlterMembers)
+        .onMessage(AdminMessage.TransferLeadership.class, this::onTransferLeadership)
         .onMessage(Succession.Overdue.class, late -> onSuccessionOverdue())
         .onMessage(AdminMessage.Ask.class, this::onAdminAsk)
         .onMessage(AdminMessage.Answer.class, this::onAdminAnswer)
         .onMessage(AdminDesk.MadeWay.class, this::onMadeWay)
+        .onMessage(Speculator.Speculated.class, staying(this::onSpeculated))
+        .onMessage(Speculator.Started.class, staying(started -> me.onSpeculates()))
+        .onMessage(DivergenceFound.class, staying(found -> me.onDiverged(found, leader())))
+        .onMessage(
+            QueriesRefused.class, staying(refused -> me.divergence().explainTo(refused.client())))
+        .onMessage(SnapshotRead.class, staying(read -> me.catchUp().onSnapshotBytes(read.bytes())))
+        .onMessage(
+            RaftApplier.SnapshotWanted.class,
+            staying(wanted -> me.compaction().request(wanted.index(), transfer())))
+        .onMessage(
+            FinalSnapshot.Take.class,
+            staying(take -> me.finalSnapshot().step(take, this::handsOverForStop, this::transfer)))
         .onMessage(MovableMember.Request.class, request -> request.at(this))
         .onMessage(MemberControl.Request.class, request -> request.at(this))
-        .onMessage(
-            Role.Task.class,
-            task -> {
-              task.at(this);
-              return this;
-            })
         .onSignal(Terminated.class, gone -> onChildStopped(gone))
         .onSignal(PreRestart.class, signal -> onFailure())
         .onSignal(PostStop.class, signal -> onEnd())
         .build();
   }
 
+  /** For a message that changes no role. */
+  private <M> org.apache.pekko.japi.function.Function<M, Behavior<Command>> staying(
+      Consumer<M> handler) {
+    return message -> {
+      handler.accept(message);
+      return this;
+    };
+  }
+
   private Behavior<Command> onMemberMessage(RaftMessage message) {
     return message instanceof RaftMessage.OfGroup signed
         ? onMemberMessage(signed.message(), signed.id())
-        : onMemberMessage(message, GroupIdRules.NONE);
+        : onMemberMessage(message, Entry.NO_GROUP_ID);
   }
 
   private Behavior<Command> onMemberMessage(RaftMessage message, long groupId) {
@@ -362,21 +373,21 @@ abstract class Role extends AbstractBehavior<Command> {
 
   // ---- operators: only a leader serves them, and the others pass it on
 
-  protected Behavior<Command> onChangeMembers(GroupAdmin.ChangeMembers ask) {
+  protected Behavior<Command> onChangeMembers(AdminMessage.ChangeMembers ask) {
     me.desk().forward(new AdminMessage.SetMembers(ask.target()), ask.replyTo(), leader());
     return this;
   }
 
-  private Behavior<Command> onAlterMembers(GroupAdmin.AlterMembers ask) {
+  private Behavior<Command> onAlterMembers(AdminMessage.AlterMembers ask) {
     if (name() == RoleName.LEADER) {
       Configuration target = ask.edit().of(me.configuration());
-      return onChangeMembers(new GroupAdmin.ChangeMembers(target, ask.replyTo()));
+      return onChangeMembers(new AdminMessage.ChangeMembers(target, ask.replyTo()));
     }
     me.desk().forward(ask.edit(), ask.replyTo(), leader());
     return this;
   }
 
-  protected Behavior<Command> onTransferLeadership(GroupAdmin.TransferLeadership ask) {
+  protected Behavior<Command> onTransferLeadership(AdminMessage.TransferLeadership ask) {
     me.desk().forward(new AdminMessage.Transfer(ask.target()), ask.replyTo(), leader());
     return this;
   }
@@ -423,7 +434,7 @@ abstract class Role extends AbstractBehavior<Command> {
     return Behavior.interpretMessage(this, getContext(), message.message());
   }
 
-  protected abstract Behavior<Command> onTimeout(RaftNode.Timeout timeout);
+  protected abstract Behavior<Command> onTimeout(MemberProtocol.Timeout timeout);
 
   protected Behavior<Command> onFlush() {
     return this;
@@ -490,7 +501,7 @@ abstract class Role extends AbstractBehavior<Command> {
                     written.round())));
   }
 
-  private Behavior<Command> onGetStatus(RaftNode.GetStatus ask) {
+  private Behavior<Command> onGetStatus(MemberProtocol.GetStatus ask) {
     ask.replyTo().tell(me.status(name(), leader(), leading()));
     return this;
   }
@@ -517,7 +528,7 @@ abstract class Role extends AbstractBehavior<Command> {
     Optional<StopsForGood> forGood =
         gone instanceof ChildFailed failed ? StopsForGood.in(failed.getCause()) : Optional.empty();
     if (forGood.isEmpty()) {
-      throw new RaftNode.StorageFailed(me.self() + " (" + gone.getRef().path().name() + ")");
+      throw new MemberProtocol.StorageFailed(me.self() + " (" + gone.getRef().path().name() + ")");
     }
     return stopForGood(forGood.get());
   }

@@ -118,7 +118,7 @@ final class SharedBeat extends AbstractBehavior<SharedBeat.Command> {
 
   private Behavior<Command> onBeat() {
     if (!leaders.isEmpty()) {
-      leaders.forEach(group -> links.toMember(group, RaftNode.Timeout.HEARTBEAT));
+      leaders.forEach(group -> links.toMember(group, MemberProtocol.Timeout.HEARTBEAT));
       leaders.clear();
     } else if (!byPeer.isEmpty() || othersWait) {
       scheduleFlush();

@@ -28,7 +28,7 @@ final class SnapshotReceiver {
       long bytes,
       boolean whole,
       String failure)
-      implements RaftNode.Command {}
+      implements MemberProtocol.Command {}
 
   /** How far the transfer is; complete: the snapshot is on disk, and its checksum is right. */
   record Progress(long nextOffset, boolean complete) {}
@@ -39,7 +39,7 @@ final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
   private final SnapshotFiles files;
-  private final ActorContext<RaftNode.Command> context;
+  private final ActorContext<MemberProtocol.Command> context;
   private final Parent member;
   private final Executor blocking;
   private SnapshotMeta snapshot = SnapshotMeta.NONE;
@@ -52,7 +52,7 @@ final class SnapshotReceiver {
   private long received;
   private boolean busy;
 
-  SnapshotReceiver(RaftSetup setup, ActorContext<RaftNode.Command> context, Parent member) {
+  SnapshotReceiver(RaftSetup setup, ActorContext<MemberProtocol.Command> context, Parent member) {
     this.member = member;
     this.files = setup.snapshots();
     this.context = context;

@@ -23,7 +23,7 @@ final class SnapshotSender {
   /** Told to the member when a chunk was read from disk, or why it was not. */
   record ChunkRead(
       String peer, long term, SnapshotMeta snapshot, long offset, byte[] data, Failure failure)
-      implements RaftNode.Command {}
+      implements MemberProtocol.Command {}
 
   /**
    * Why a chunk was not read.

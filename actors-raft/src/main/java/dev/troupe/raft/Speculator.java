@@ -20,13 +20,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class Speculator {
 
   /** Told to the member once, at the applier's start. */
-  enum Started implements Role.Task {
-    INSTANCE;
-
-    @Override
-    public void at(Role role) {
-      role.me.onSpeculates();
-    }
+  enum Started implements MemberProtocol.Command {
+    INSTANCE
   }
 
   /**
@@ -37,14 +32,9 @@ final class Speculator {
    * @param unchecked the log still lacks the fingerprint of the state after them
    */
   record Speculated(long term, long firstIndex, int taken, List<Entry> entries, boolean unchecked)
-      implements Role.Task {
+      implements MemberProtocol.Command {
     /** The first index of a batch that has to be run again. */
     static final long NOWHERE = 0;
-
-    @Override
-    public void at(Role role) {
-      role.onSpeculated(this);
-    }
   }
 
   /** Slow commands go out in several batches, so that the followers work meanwhile. */
@@ -115,7 +105,7 @@ final class Speculator {
           read.client(),
           new ClientMessage.ReadRefused(
               read.incarnation(), read.batch(), ClientMessage.Refusal.BUSY, Optional.empty(), 0));
-      member.tell(new Divergence.Refused(read.client()));
+      member.tell(new QueriesRefused(read.client()));
       member.tell(new RaftApplier.Answered(read.queries().size()));
     } else if (message instanceof TakeSnapshot) {
       member.tell(new RaftApplier.SnapshotTaken(SnapshotMeta.NONE, Optional.empty()));
@@ -233,7 +223,7 @@ final class Speculator {
   /** Nothing is applied or answered from now on, until a snapshot replaces the state. */
   void diverge(long index, SpeculativeMachine.Diverged cause) {
     diverged = true;
-    member.tell(new Divergence.Found(restoredIndex, index, cause));
+    member.tell(new DivergenceFound(restoredIndex, index, cause));
     waiting.forEach(this::refuse);
     waiting.clear();
   }

@@ -22,7 +22,7 @@ record StateRestorer(
             setup.snapshots(),
             snapshot,
             this::restoreFrom,
-            bytes -> member.tell(new CatchUp.SnapshotRead(bytes)));
+            bytes -> member.tell(new SnapshotRead(bytes)));
       }
       return Optional.empty();
     } catch (Throwable e) { // thrown again by the actor

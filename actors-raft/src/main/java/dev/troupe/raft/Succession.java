@@ -9,11 +9,11 @@ import java.util.Optional;
 final class Succession {
 
   /** Nobody is known to lead, an election timeout after the leader has stepped down. */
-  enum Overdue implements RaftNode.Command {
+  enum Overdue implements MemberProtocol.Command {
     INSTANCE
   }
 
-  private record Waiting(GroupAdmin.TransferLeadership wish, String target) {}
+  private record Waiting(AdminMessage.TransferLeadership wish, String target) {}
 
   private final Member me;
   private Optional<Waiting> waiting = Optional.empty();
@@ -23,7 +23,7 @@ final class Succession {
   }
 
   /** The leader has stepped down, most likely for its target. */
-  void await(GroupAdmin.TransferLeadership wish, String target) {
+  void await(AdminMessage.TransferLeadership wish, String target) {
     waiting = Optional.of(new Waiting(wish, target));
     me.timers()
         .startSingleTimer(Overdue.INSTANCE, Overdue.INSTANCE, me.settings().electionTimeoutMax());

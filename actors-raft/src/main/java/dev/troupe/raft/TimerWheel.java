@@ -26,13 +26,14 @@ final class TimerWheel {
   private static final int STOPS_AFTER = 2 * TURNS;
 
   private static final class Ring {
-    private final ActorRef<RaftNode.Command> member;
-    private final RaftNode.Timeout message;
+    private final ActorRef<MemberProtocol.Command> member;
+    private final MemberProtocol.Timeout message;
     private final long due; // in turns
     private final AtomicBoolean told = new AtomicBoolean();
     private volatile boolean cancelled;
 
-    private Ring(ActorRef<RaftNode.Command> member, RaftNode.Timeout message, long due) {
+    private Ring(
+        ActorRef<MemberProtocol.Command> member, MemberProtocol.Timeout message, long due) {
       this.member = member;
       this.message = message;
       this.due = due;
@@ -75,7 +76,10 @@ final class TimerWheel {
    * @return what takes it back
    */
   Runnable add(
-      ActorRef<RaftNode.Command> member, RaftNode.Timeout message, Duration after, Runnable first) {
+      ActorRef<MemberProtocol.Command> member,
+      MemberProtocol.Timeout message,
+      Duration after,
+      Runnable first) {
     long turns = Math.max(1, (after.toNanos() + turnNanos - 1) / turnNanos);
     Turned now = turned;
     Ring ring = new Ring(member, message, now.times() + missed(now) + turns);

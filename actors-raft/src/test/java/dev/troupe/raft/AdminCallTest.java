@@ -30,13 +30,13 @@ class AdminCallTest {
   }
 
   /** A member that gives these answers, one after the other, and the last one again and again. */
-  private static ActorRef<RaftNode.Command> answering(GroupAdmin.Reply... replies) {
+  private static ActorRef<MemberProtocol.Command> answering(GroupAdmin.Reply... replies) {
     Queue<GroupAdmin.Reply> left = new ArrayDeque<>(List.of(replies));
     return KIT.spawn(
         Behaviors.receiveMessage(
             command -> {
               GroupAdmin.Reply next = left.size() > 1 ? left.remove() : left.peek();
-              ((GroupAdmin.TransferLeadership) command).replyTo().tell(next);
+              ((AdminMessage.TransferLeadership) command).replyTo().tell(next);
               return Behaviors.same();
             }));
   }

@@ -102,7 +102,8 @@ class CommandPartsTest {
     assertThat(executed).isEqualTo(texts);
     assertThat(calls).allSatisfy(call -> assertThat(call.ends).containsExactly("done"));
     assertThat(sessions.bytes()).isLessThan(2000);
-    assertThat(world.bounds.queue()).isEqualTo(new Raft.ClientQueue(0, 0));
+    assertThat(world.bounds.waitingCalls()).isZero();
+    assertThat(world.bounds.waitingBytes()).isZero();
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.troupe.raft;
 
-import static dev.troupe.raft.GroupIdRules.NONE;
+import static dev.troupe.raft.Entry.NO_GROUP_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.GroupIdRules.Verdict;
@@ -27,7 +27,7 @@ class GroupIdRulesTest {
   void aMemberWithoutALogIsBoundToNoId() {
     state.apply(new RaftEvent.GroupIdLearnt(7));
     assertThat(hears(8, REQUEST)).isEqualTo(Verdict.ADOPT);
-    assertThat(hears(NONE, REQUEST)).isEqualTo(Verdict.ADOPT);
+    assertThat(hears(NO_GROUP_ID, REQUEST)).isEqualTo(Verdict.ADOPT);
     assertThat(hears(8, REPLY)).isEqualTo(Verdict.TAKE);
   }
 
@@ -38,8 +38,8 @@ class GroupIdRulesTest {
     assertThat(RaftState.restore(state.saved()).groupId()).isEqualTo(7);
     assertThat(hears(7, REQUEST)).isEqualTo(Verdict.TAKE);
     assertThat(hears(8, REPLY)).isEqualTo(Verdict.FOREIGN);
-    assertThat(hears(NONE, REQUEST)).isEqualTo(Verdict.TELL);
-    assertThat(hears(NONE, new RaftMessage.GroupIs("n2", true))).isEqualTo(Verdict.FOREIGN);
+    assertThat(hears(NO_GROUP_ID, REQUEST)).isEqualTo(Verdict.TELL);
+    assertThat(hears(NO_GROUP_ID, new RaftMessage.GroupIs("n2", true))).isEqualTo(Verdict.FOREIGN);
   }
 
   @Test
@@ -51,7 +51,7 @@ class GroupIdRulesTest {
 
   @Test
   void aLogFromBeforeIdsBelongsToNoGroupThatWasFoundedWithOne() {
-    beginLogWith(NONE);
+    beginLogWith(NO_GROUP_ID);
     assertThat(hears(7, REQUEST)).isEqualTo(Verdict.FOREIGN);
     assertThat(hears(-7, REQUEST)).isEqualTo(Verdict.UNPROVEN);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LocalGroupClientTest {
 
   private final ClientWorld world = new ClientWorld("troupe.raft.client.max-queued = 3");
-  private final TestInbox<RaftClient.Command> actor = TestInbox.create();
+  private final TestInbox<ClientCommand> actor = TestInbox.create();
   private final GroupClient client = new LocalGroupClient("g", actor.getRef(), world.bounds);
 
   private static List<Asked> calls(int count) {

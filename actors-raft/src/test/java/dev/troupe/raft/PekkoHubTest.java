@@ -34,7 +34,7 @@ class PekkoHubTest {
       ActorSystem<Void> system,
       Optional<Lanes> lanes,
       PekkoHub hub,
-      TestProbe<RaftNode.Command> member) {
+      TestProbe<MemberProtocol.Command> member) {
     String address() {
       return system.address().toString();
     }
@@ -61,7 +61,7 @@ class PekkoHubTest {
         withLanes ? Lanes.of(system, RaftSettings.of(config).lane()) : Optional.empty();
     PekkoHub hub = new PekkoHub(system, ALWAYS, HEARTBEAT, lanes);
     Lanes.endWith(system);
-    TestProbe<RaftNode.Command> member = TestProbe.create(system);
+    TestProbe<MemberProtocol.Command> member = TestProbe.create(system);
     hub.add(GROUP, member.getRef());
     Node node = new Node(system, lanes, hub, member);
     nodes.add(node);
@@ -134,10 +134,10 @@ class PekkoHubTest {
   void aMemberIsRemindedEachTimeItHasAsked() {
     Node a = start(false);
     for (int i = 0; i < 3; i++) {
-      assertThat(a.hub().remind(GROUP, RaftNode.Timeout.HEARTBEAT, HEARTBEAT)).isPresent();
-      a.member().expectMessage(LIMIT, RaftNode.Timeout.HEARTBEAT);
+      assertThat(a.hub().remind(GROUP, MemberProtocol.Timeout.HEARTBEAT, HEARTBEAT)).isPresent();
+      a.member().expectMessage(LIMIT, MemberProtocol.Timeout.HEARTBEAT);
     }
-    assertThat(a.hub().remind("another", RaftNode.Timeout.HEARTBEAT, HEARTBEAT))
+    assertThat(a.hub().remind("another", MemberProtocol.Timeout.HEARTBEAT, HEARTBEAT))
         .as("it has no member of that")
         .isEmpty();
   }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /** Whom a client takes for the leader. */
 class RaftClientTest {
   private final ClientWorld world = new ClientWorld("");
-  private final BehaviorTestKit<RaftClient.Command> client =
+  private final BehaviorTestKit<ClientCommand> client =
       BehaviorTestKit.create(RaftClient.create(world.setup));
 
   private void member(RoleName role, long term, String leader) {
-    run(new RaftNode.RoleChanged("n3", role, term, Optional.ofNullable(leader)));
+    run(new MemberProtocol.RoleChanged("n3", role, term, Optional.ofNullable(leader)));
   }
 
-  private void run(RaftClient.Command command) {
+  private void run(ClientCommand command) {
     client.run(command);
     while (client.selfInbox().hasMessages()) {
       client.runOne();

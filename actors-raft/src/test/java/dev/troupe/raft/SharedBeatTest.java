@@ -24,7 +24,7 @@ class SharedBeatTest implements HeartbeatHub.Links {
   }
 
   @Override
-  public void toMember(String group, RaftNode.Command message) {}
+  public void toMember(String group, MemberProtocol.Command message) {}
 
   @Override
   public void afterBeat() {

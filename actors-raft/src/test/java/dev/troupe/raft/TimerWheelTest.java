@@ -22,13 +22,13 @@ class TimerWheelTest {
     wheel.begin();
   }
 
-  private Runnable add(TestInbox<RaftNode.Command> leader) {
+  private Runnable add(TestInbox<MemberProtocol.Command> leader) {
     return wheel.add(
-        leader.getRef(), RaftNode.Timeout.HEARTBEAT, HEARTBEAT, begun::incrementAndGet);
+        leader.getRef(), MemberProtocol.Timeout.HEARTBEAT, HEARTBEAT, begun::incrementAndGet);
   }
 
-  private void add(TestInbox<RaftNode.Command> follower, Duration after) {
-    wheel.add(follower.getRef(), RaftNode.Timeout.SILENCE, after, () -> {});
+  private void add(TestInbox<MemberProtocol.Command> follower, Duration after) {
+    wheel.add(follower.getRef(), MemberProtocol.Timeout.SILENCE, after, () -> {});
   }
 
   private boolean after(long millis) {
@@ -36,27 +36,27 @@ class TimerWheelTest {
     return wheel.turn();
   }
 
-  private static int told(TestInbox<RaftNode.Command> leader) {
+  private static int told(TestInbox<MemberProtocol.Command> leader) {
     return leader.getAllReceived().size();
   }
 
   @Test
   void aLeaderIsToldOnceAHeartbeatIntervalLater() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     add(leader);
     for (int i = 0; i < 9; i++) {
       after(10);
       assertThat(leader.hasMessages()).isFalse();
     }
     after(10);
-    assertThat(leader.getAllReceived()).containsExactly(RaftNode.Timeout.HEARTBEAT);
+    assertThat(leader.getAllReceived()).containsExactly(MemberProtocol.Timeout.HEARTBEAT);
     after(1_000);
     assertThat(leader.hasMessages()).isFalse();
   }
 
   @Test
   void itKeepsTimeThoughItIsTurnedSeldomAndUnevenly() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     int beats = 0;
     add(leader);
     for (int i = 0; i < 1_000; i++) {
@@ -71,8 +71,8 @@ class TimerWheelTest {
 
   @Test
   void eachHasItsOwnPlaceInTime() {
-    TestInbox<RaftNode.Command> first = TestInbox.create();
-    TestInbox<RaftNode.Command> second = TestInbox.create();
+    TestInbox<MemberProtocol.Command> first = TestInbox.create();
+    TestInbox<MemberProtocol.Command> second = TestInbox.create();
     add(first);
     after(40);
     add(second);
@@ -85,7 +85,7 @@ class TimerWheelTest {
 
   @Test
   void whoHasTakenItBackIsNotTold() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     add(leader).run();
     after(200);
     assertThat(leader.hasMessages()).isFalse();
@@ -93,7 +93,7 @@ class TimerWheelTest {
 
   @Test
   void afterItWasHeldUpNobodyIsToldTwice() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     add(leader);
     after(5_000);
     assertThat(told(leader)).isEqualTo(1);
@@ -107,8 +107,8 @@ class TimerWheelTest {
 
   @Test
   void whoAsksWhileItIsHeldUpWaitsForAsLong() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
-    TestInbox<RaftNode.Command> follower = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> follower = TestInbox.create();
     add(leader);
     world.millis += 700; // a garbage collection
     add(follower, Duration.ofMillis(100));
@@ -124,9 +124,9 @@ class TimerWheelTest {
   @Test
   void whatItStoodStillDoesNotCount() {
     TimerWheel fresh = new TimerWheel(world, HEARTBEAT);
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     world.millis += 100_000;
-    fresh.add(leader.getRef(), RaftNode.Timeout.HEARTBEAT, HEARTBEAT, () -> {});
+    fresh.add(leader.getRef(), MemberProtocol.Timeout.HEARTBEAT, HEARTBEAT, () -> {});
     fresh.begin();
     world.millis += 100;
     fresh.turn();
@@ -135,7 +135,7 @@ class TimerWheelTest {
 
   @Test
   void itStandsStillOnlyWhenNobodyHasWaitedForAWhile() {
-    TestInbox<RaftNode.Command> leader = TestInbox.create();
+    TestInbox<MemberProtocol.Command> leader = TestInbox.create();
     add(leader);
     assertThat(begun).hasValue(1);
     for (int i = 0; i < 20; i++) {
@@ -162,21 +162,21 @@ class TimerWheelTest {
 
   @Test
   void whoWaitsForLongerThanARoundIsPassedBy() {
-    TestInbox<RaftNode.Command> follower = TestInbox.create();
+    TestInbox<MemberProtocol.Command> follower = TestInbox.create();
     add(follower, Duration.ofMillis(4_500));
     for (int i = 0; i < 449; i++) {
       after(10);
       assertThat(follower.hasMessages()).isFalse();
     }
     after(10);
-    assertThat(follower.getAllReceived()).containsExactly(RaftNode.Timeout.SILENCE);
+    assertThat(follower.getAllReceived()).containsExactly(MemberProtocol.Timeout.SILENCE);
   }
 
   @Test
   void afterItWasHeldUpAllAreToldWhoseTimeHasPassed() {
-    TestInbox<RaftNode.Command> soon = TestInbox.create();
-    TestInbox<RaftNode.Command> late = TestInbox.create();
-    TestInbox<RaftNode.Command> later = TestInbox.create();
+    TestInbox<MemberProtocol.Command> soon = TestInbox.create();
+    TestInbox<MemberProtocol.Command> late = TestInbox.create();
+    TestInbox<MemberProtocol.Command> later = TestInbox.create();
     add(soon, Duration.ofMillis(1));
     add(late, Duration.ofMillis(4_500));
     add(later, Duration.ofMillis(5_010));

@@ -11,7 +11,6 @@ import java.util.List;
 
 /** The keys and sessions of one group. */
 final class GroupRows {
-  private static final int ROW_OVERHEAD = 32;
 
   /** No setting, as all members must forget the same sessions. */
   private static final int SESSION_BYTES = 8 << 20;
@@ -88,16 +87,5 @@ final class GroupRows {
 
   private void clear(KvRows table, int shard) {
     table.clear(Shards.firstSlot(shard), Shards.firstSlot(shard + 1), nextVersion());
-  }
-
-  /** About what the rows take in a message; {@link ShardSettings#spaceForRows} leaves a margin. */
-  static long bytesOf(List<Row> rows) {
-    long bytes = 0;
-    for (Row row : rows) {
-      byte[] value = row.row().value();
-      bytes += ROW_OVERHEAD + row.key().bytes().length + (value == null ? 0 : value.length);
-      bytes += row.row().collection() == null ? 0 : row.row().collection().bytes();
-    }
-    return bytes;
   }
 }

@@ -83,7 +83,7 @@ final class ServeRules {
         .anyMatch(row -> row.row().collection() != null)) {
       return new HoldsCollections();
     }
-    return GroupRows.bytesOf(rows) > space ? new TooLarge() : new Rows(rows, now);
+    return ShardMessage.bytesOf(rows) > space ? new TooLarge() : new Rows(rows, now);
   }
 
   /** Any thread may get the answer. */

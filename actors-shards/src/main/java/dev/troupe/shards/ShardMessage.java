@@ -202,7 +202,7 @@ sealed interface ShardMessage extends KryoMessage {
     }
 
     long bytes() {
-      return GroupRows.bytesOf(rows)
+      return bytesOf(rows)
           + commands.stream().mapToLong(command -> Long.BYTES + command.length).sum();
     }
   }
@@ -238,4 +238,16 @@ sealed interface ShardMessage extends KryoMessage {
   record Effect(int operation, String group, byte[] command) implements KryoMessage {}
 
   record DecideTried(Decide decide, List<Effect> effects) implements ShardMessage {}
+
+  /** About what the rows take in a message; {@link ShardSettings#spaceForRows} leaves a margin. */
+  static long bytesOf(List<Row> rows) {
+    int overhead = 32;
+    long bytes = 0;
+    for (Row row : rows) {
+      byte[] value = row.row().value();
+      bytes += overhead + row.key().bytes().length + (value == null ? 0 : value.length);
+      bytes += row.row().collection() == null ? 0 : row.row().collection().bytes();
+    }
+    return bytes;
+  }
 }

@@ -166,7 +166,7 @@ final class StoreForwarding implements StorePart {
         return Stream.of();
       }
       Stream<String> announced =
-          directory.playing(StoreNode.ROLE).stream()
+          directory.playing(StoreHost.ROLE).stream()
               .filter(other -> !other.roles().contains(Directory.NO_VOTE))
               .map(other -> other.system().toString());
       return Stream.of(host.firstVoters().values().stream(), announced, reports.namedAddresses())

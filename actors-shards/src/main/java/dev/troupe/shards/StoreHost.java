@@ -11,6 +11,10 @@ import org.apache.pekko.annotation.InternalApi;
 /** What a program that manages the voters itself gives to {@link StoreNode#start}. */
 @InternalApi
 public interface StoreHost {
+
+  /** The store's role in the cluster's directory. */
+  String ROLE = "store";
+
   /**
    * The addresses of the store's first voters, by name. A node that is not among them has no vote.
    */

@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoreNode implements Extension {
   /** Its role in the cluster's directory. */
-  public static final String ROLE = "store";
+  public static final String ROLE = StoreHost.ROLE;
 
   private static final NodeExtensionId<StoreNode> ID =
       new NodeExtensionId<>(system -> configured(ClusterNode.get(system)));

@@ -44,7 +44,7 @@ record SubscriberCount(ClusterNode node) implements Census {
   public CompletionStage<List<Map<String, Long>>> askOthers(List<String> question) {
     List<CompletableFuture<Counts>> answers =
         node.directory().nodes().values().stream()
-            .filter(other -> other.roles().contains(StoreNode.ROLE) || other.roles().contains(ROLE))
+            .filter(other -> other.roles().contains(StoreHost.ROLE) || other.roles().contains(ROLE))
             .filter(other -> other.reachable() && !other.name().equals(node.name()))
             .map(other -> ask(other, question))
             .toList();

@@ -33,7 +33,7 @@ final class TrialRules {
     Prepare prepare = ask.prepare();
     List<Row> rows =
         prepare.coordinator().equals(state.group) ? List.of() : state.rows.read(prepare.scope());
-    long bytes = GroupRows.bytesOf(rows);
+    long bytes = ShardMessage.bytesOf(rows);
     Workspace workspace = state.workspace(state.rows::read, now);
     List<byte[]> replies = new ArrayList<>();
     for (int i = 0; i < ask.commands().size() && bytes <= prepare.room(); i++) {

@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.migration.Revision;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Changes;
 import dev.troupe.shards.ShardMessage.Executed;
@@ -17,6 +18,13 @@ import java.util.List;
  * Messages as bytes. A first byte that no KvCommand has sets them apart in the first group's log.
  */
 final class Wire {
+
+  /**
+   * Of a command without {@link Revision#MEASURED_LIMITS}; a larger reply travels beside its
+   * message.
+   */
+  static final int LARGEST_REPLY = 48 << 20;
+
   private static final byte MARK = 0x7f;
   private static final byte MARK_OF_SLOW = 0x7e;
   private static final byte MARK_OF_LARGE = 0x7d;
@@ -41,9 +49,9 @@ final class Wire {
   private static boolean isLarge(Executed executed) {
     List<Result> results = executed.results();
     long last = results.isEmpty() ? 0 : results.get(results.size() - 1).reply().length;
-    return last > Workspace.LARGEST_REPLY / 2
+    return last > LARGEST_REPLY / 2
         && last + executed.changes().values().stream().mapToLong(Changes::bytes).sum()
-            > Workspace.LARGEST_REPLY;
+            > LARGEST_REPLY;
   }
 
   private static byte[] withReplyBehind(Executed executed) {

@@ -26,12 +26,6 @@ import java.util.stream.Stream;
 final class Workspace {
   private static final int REPLY_BYTES = 4 << 20;
 
-  /**
-   * Of a command without {@link Revision#MEASURED_LIMITS}; a larger reply travels beside its
-   * message.
-   */
-  static final int LARGEST_REPLY = 48 << 20;
-
   private static final byte[] TOO_LARGE =
       Resp.error("ERR executed, but a store of several groups has no reply over 48 MiB");
 
@@ -63,7 +57,7 @@ final class Workspace {
     for (int i = 0; i < operations.size() && bytes < REPLY_BYTES; i++) {
       Result result = runner.apply(operations.get(i));
       boolean fits =
-          result.reply().length <= LARGEST_REPLY
+          result.reply().length <= Wire.LARGEST_REPLY
               || Revision.MEASURED_LIMITS.isIn(operations.get(i).command()[1]);
       results.add(!fits ? Result.of(TOO_LARGE) : result);
       bytes += results.get(i).reply().length;

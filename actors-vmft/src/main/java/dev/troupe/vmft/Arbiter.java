@@ -38,28 +38,25 @@ import org.slf4j.LoggerFactory;
  * test-and-set is done (§2.3), and it chooses the nodes of new copies (§3.1). No input or output
  * passes it, so guests serve while it is away.
  */
-final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
-  static final String NAME = "vm-arbiter";
+final class Arbiter extends GuardedMaster<ArbiterInput, Event, Table> {
   private static final Logger LOG = LoggerFactory.getLogger(Arbiter.class);
   private static final int SNAPSHOT_EVENTS = 100;
 
-  interface Input {}
-
-  private enum Signal implements Input {
+  private enum Signal implements ArbiterInput {
     TICK
   }
 
-  private final ActorContext<Input> context;
-  private final TimerScheduler<Input> timers;
+  private final ActorContext<ArbiterInput> context;
+  private final TimerScheduler<ArbiterInput> timers;
   private final Host host;
   private final Nodes nodes;
 
   private Arbiter(
-      ActorContext<Input> context,
-      TimerScheduler<Input> timers,
+      ActorContext<ArbiterInput> context,
+      TimerScheduler<ArbiterInput> timers,
       Host host,
       Predicate<String> isSuspected) {
-    super(context, Input.class, NAME, Duration.ofMillis(100), Duration.ofSeconds(1));
+    super(context, ArbiterInput.class, Host.ARBITER, Duration.ofMillis(100), Duration.ofSeconds(1));
     this.context = context;
     this.timers = timers;
     this.host = host;
@@ -67,7 +64,7 @@ final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
   }
 
   /** The cluster's failure detector only steers new copies away from a node. */
-  static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
+  static Behavior<ArbiterInput> create(Host host, Predicate<String> isSuspected) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -95,18 +92,18 @@ final class Arbiter extends GuardedMaster<Arbiter.Input, Event, Table> {
         .onSignal(
             RecoveryCompleted.instance(),
             table -> {
-              host.network().register(NAME, ToArbiter.class, context.getSelf());
+              host.network().register(Host.ARBITER, ToArbiter.class, context.getSelf());
               timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
             })
         .build();
   }
 
   @Override
-  public CommandHandler<Input, Event, Table> commandHandler() {
+  public CommandHandler<ArbiterInput, Event, Table> commandHandler() {
     return releasing(this::onInput);
   }
 
-  private Effect<Event, Table> onInput(Table table, Input input) {
+  private Effect<Event, Table> onInput(Table table, ArbiterInput input) {
     ArbiterRules rules = new ArbiterRules(host.settings(), table, nodes);
     if (input instanceof Petition petition) {
       return change(table, rules.onPetition(petition), isFailure(petition));

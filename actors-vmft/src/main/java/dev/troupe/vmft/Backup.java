@@ -1,6 +1,5 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Ack;
@@ -41,7 +40,7 @@ final class Backup extends CopyState {
   }
 
   @Override
-  Behavior<Input> onMessage(Input message) {
+  Behavior<CopyInput> onMessage(CopyInput message) {
     if (!(message instanceof Log log) || log.epoch() != copy.epoch) {
       return this;
     }
@@ -81,7 +80,7 @@ final class Backup extends CopyState {
         this::onReplayed);
   }
 
-  private Behavior<Input> onReplayed(long upTo) {
+  private Behavior<CopyInput> onReplayed(long upTo) {
     boolean isMuch = upTo - replayed >= REPORT_BYTES;
     replayed = upTo;
     isExecuting = false;
@@ -101,7 +100,7 @@ final class Backup extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     if (copy.guest.hasServed() && ++silentTicks > host.settings().timeout()) {
       LOG.warn("The primary of guest {} on {} is silent", copy.guest.name(), primary.node());
       return state == State.REPLAYING ? claim(true) : halted("its copy is not whole");
@@ -116,18 +115,18 @@ final class Backup extends CopyState {
 
   /** A move is a takeover that nobody waits for. */
   @Override
-  Behavior<Input> onRecord() {
+  Behavior<CopyInput> onRecord() {
     boolean isTarget = copy.guest.pair().moveTo().equals(Optional.of(host.node()));
     return isTarget && state == State.REPLAYING ? claim(false) : this;
   }
 
-  private Behavior<Input> claim(boolean suspects) {
+  private Behavior<CopyInput> claim(boolean suspects) {
     execute(); // §2.3: the whole log comes first
     return new Claiming(copy, suspects);
   }
 
   @Override
-  Behavior<Input> suspend() {
+  Behavior<CopyInput> suspend() {
     if (state == State.COPYING) {
       return halted("its copy is not whole");
     }

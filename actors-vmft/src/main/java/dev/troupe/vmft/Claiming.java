@@ -1,6 +1,5 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Claim;
 import dev.troupe.vmft.VmMessage.Stage;
@@ -30,7 +29,7 @@ final class Claiming extends CopyState {
   }
 
   @Override
-  Behavior<Input> onRecord() {
+  Behavior<CopyInput> onRecord() {
     if (start == null) {
       return this;
     }
@@ -44,7 +43,7 @@ final class Claiming extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     String detail = start == null ? "executing the rest of the log" : "waiting for the arbiter";
     copy.report(Stage.CLAIMING, detail, Figures.NONE);
     return follow();

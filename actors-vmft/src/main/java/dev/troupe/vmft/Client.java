@@ -17,12 +17,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** Carries one node's calls to the arbiter, and repeats each until it is answered. */
-final class Client extends AbstractBehavior<Client.Input> {
+final class Client extends AbstractBehavior<ClientInput> {
   static final String NAME = "vm-client";
   private static final int REPEAT_TICKS = 2;
   private static final int MAX_CALLS = 1024;
-
-  interface Input {}
 
   /**
    * One call.
@@ -36,9 +34,9 @@ final class Client extends AbstractBehavior<Client.Input> {
       Predicate<Answer> isFinal,
       Supplier<String> late,
       CompletableFuture<Answer> answer)
-      implements Input {}
+      implements ClientInput {}
 
-  private enum Signal implements Input {
+  private enum Signal implements ClientInput {
     TICK
   }
 
@@ -49,14 +47,14 @@ final class Client extends AbstractBehavior<Client.Input> {
   private final PendingCalls<Open> calls = new PendingCalls<>();
   private long ticks;
 
-  private Client(ActorContext<Input> context, Host host, Runnable onTick) {
+  private Client(ActorContext<ClientInput> context, Host host, Runnable onTick) {
     super(context);
     this.host = host;
     this.onTick = onTick;
     host.network().register(NAME, Answer.class, context.getSelf());
   }
 
-  static Behavior<Input> create(Host host, Runnable onTick) {
+  static Behavior<ClientInput> create(Host host, Runnable onTick) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
@@ -65,7 +63,7 @@ final class Client extends AbstractBehavior<Client.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<ClientInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(Call.class, this::onCall)
         .onMessage(Answer.class, this::onAnswer)
@@ -73,7 +71,7 @@ final class Client extends AbstractBehavior<Client.Input> {
         .build();
   }
 
-  private Behavior<Input> onCall(Call call) {
+  private Behavior<ClientInput> onCall(Call call) {
     if (calls.size() >= MAX_CALLS) {
       fail(call, Reason.REFUSED, MAX_CALLS + " calls are waiting on this node");
     } else {
@@ -86,7 +84,7 @@ final class Client extends AbstractBehavior<Client.Input> {
     return this;
   }
 
-  private Behavior<Input> onAnswer(Answer answer) {
+  private Behavior<ClientInput> onAnswer(Answer answer) {
     Pending<Open> open = calls.get(answer.order());
     if (open == null) {
       return this;
@@ -108,7 +106,7 @@ final class Client extends AbstractBehavior<Client.Input> {
     return this;
   }
 
-  private Behavior<Input> onTick() {
+  private Behavior<ClientInput> onTick() {
     ticks++;
     calls.tick(
         ticks,

@@ -19,9 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The actor of one copy of a guest: what all of its {@link CopyState}s share. */
 final class Copy {
-  interface Input {}
 
-  enum Signal implements Input {
+  enum Signal implements CopyInput {
     TICK,
     WAKE,
     /** The node stops in order. */
@@ -29,21 +28,21 @@ final class Copy {
   }
 
   /** The arbiter's newest record. */
-  record Decided(Guest guest) implements Input {}
+  record Decided(Guest guest) implements CopyInput {}
 
   /** A job is done; only the state that asked for it takes the result. */
-  record Done(CopyState owner, Supplier<Behavior<Input>> then) implements Input {}
+  record Done(CopyState owner, Supplier<Behavior<CopyInput>> then) implements CopyInput {}
 
-  record Failed(Throwable cause) implements Input {}
+  record Failed(Throwable cause) implements CopyInput {}
 
   /** What a node gives to its copies. */
   record Means(
       Host host,
       Checkpoints checkpoints,
-      ActorRef<Library.Input> library,
+      ActorRef<LibraryInput> library,
       ActorRef<? super Report> hypervisor) {}
 
-  final ActorContext<Input> context;
+  final ActorContext<CopyInput> context;
   final Means means;
   final Host host;
   final CopyId id;
@@ -60,7 +59,7 @@ final class Copy {
   private Runnable cancelWake = () -> {};
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
-  private Copy(ActorContext<Input> context, Means means, Guest guest, CopyId id) {
+  private Copy(ActorContext<CopyInput> context, Means means, Guest guest, CopyId id) {
     this.context = context;
     this.means = means;
     this.host = means.host();
@@ -76,11 +75,7 @@ final class Copy {
     return now == null ? 0 : now.pages() * (Machine.PAGE_BYTES * 9L / 8) + (2 << 20);
   }
 
-  static String name(long guest) {
-    return "vm-copy-" + Long.toHexString(guest);
-  }
-
-  static Behavior<Input> create(Means means, Guest guest, CopyId id, Console console) {
+  static Behavior<CopyInput> create(Means means, Guest guest, CopyId id, Console console) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -88,7 +83,7 @@ final class Copy {
                   means
                       .host()
                       .network()
-                      .register(name(guest.id()), ToCopy.class, context.getSelf());
+                      .register(Host.nameOfCopy(guest.id()), ToCopy.class, context.getSelf());
                   timers.startTimerWithFixedDelay(
                       Signal.TICK, Duration.ZERO, means.host().settings().tick());
                   return new Starting(new Copy(context, means, guest, id), console);
@@ -99,8 +94,8 @@ final class Copy {
    * Runs a job on the machine, after all earlier ones and apart from the actor, which so keeps up
    * its heartbeats however long the guest computes. After a failure no further job runs.
    */
-  <T> void submit(CopyState owner, Supplier<T> job, Function<T, Behavior<Input>> then) {
-    ActorRef<Input> self = context.getSelf();
+  <T> void submit(CopyState owner, Supplier<T> job, Function<T, Behavior<CopyInput>> then) {
+    ActorRef<CopyInput> self = context.getSelf();
     submit(
         () -> {
           T result = job.get();
@@ -110,7 +105,7 @@ final class Copy {
 
   /** The same for a job without a result. */
   void submit(Runnable job) {
-    ActorRef<Input> self = context.getSelf();
+    ActorRef<CopyInput> self = context.getSelf();
     lastJob =
         lastJob.thenRunAsync(
             () -> {
@@ -129,7 +124,7 @@ final class Copy {
 
   /** Replaces an earlier call. */
   void wakeIn(Duration delay) {
-    ActorRef<Input> self = context.getSelf();
+    ActorRef<CopyInput> self = context.getSelf();
     cancelWake.run();
     cancelWake = host.alarm().set(delay, () -> self.tell(Signal.WAKE));
   }
@@ -150,7 +145,7 @@ final class Copy {
   }
 
   void sendToCopy(CopyId other, ToCopy message) {
-    host.send(other.node(), name(guest.id()), message);
+    host.send(other.node(), Host.nameOfCopy(guest.id()), message);
   }
 
   void report(Stage stage, String detail, Figures figures) {

@@ -3,7 +3,6 @@ package dev.troupe.vmft;
 import dev.troupe.vmft.Copy.Decided;
 import dev.troupe.vmft.Copy.Done;
 import dev.troupe.vmft.Copy.Failed;
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.Copy.Signal;
 import dev.troupe.vmft.Guest.Phase;
 import org.apache.pekko.actor.typed.Behavior;
@@ -15,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a copy does in every state: it follows the arbiter, and halts when it has lost. */
-abstract class CopyState extends AbstractBehavior<Input> {
+abstract class CopyState extends AbstractBehavior<CopyInput> {
   static final Logger LOG = LoggerFactory.getLogger(Copy.class);
 
   final Copy copy;
@@ -28,7 +27,7 @@ abstract class CopyState extends AbstractBehavior<Input> {
   }
 
   @Override
-  public final Receive<Input> createReceive() {
+  public final Receive<CopyInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(Done.class, done -> equals(done.owner()) ? done.then().get() : this)
         .onMessage(Decided.class, this::onDecided)
@@ -40,23 +39,23 @@ abstract class CopyState extends AbstractBehavior<Input> {
         .build();
   }
 
-  abstract Behavior<Input> onTick();
+  abstract Behavior<CopyInput> onTick();
 
   /** The record still names this copy, and the guest is to run. */
-  Behavior<Input> onRecord() {
+  Behavior<CopyInput> onRecord() {
     return this;
   }
 
-  Behavior<Input> onMessage(Input message) {
+  Behavior<CopyInput> onMessage(CopyInput message) {
     return this;
   }
 
   /** The guest or the node stops in order. */
-  Behavior<Input> suspend() {
+  Behavior<CopyInput> suspend() {
     return new Suspending(copy);
   }
 
-  Behavior<Input> onFailed(Throwable cause) {
+  Behavior<CopyInput> onFailed(Throwable cause) {
     if (cause instanceof Divergence) {
       return new Differing(copy, cause.getMessage());
     }
@@ -65,7 +64,7 @@ abstract class CopyState extends AbstractBehavior<Input> {
   }
 
   /** Acts on the newest record. */
-  final Behavior<Input> follow() {
+  final Behavior<CopyInput> follow() {
     if (CopyRules.mustHalt(copy.guest, copy.id)) {
       return halted(copy.guest.hasEnded() ? "the guest has ended" : "the other copy goes on");
     }
@@ -73,23 +72,23 @@ abstract class CopyState extends AbstractBehavior<Input> {
   }
 
   /** The last state of a copy is the end of its actor. */
-  final Behavior<Input> halted(String why) {
+  final Behavior<CopyInput> halted(String why) {
     LOG.info("The copy of guest {} in epoch {} halts: {}", copy.guest.name(), copy.epoch, why);
     return Behaviors.stopped();
   }
 
-  private Behavior<Input> onDecided(Decided decided) {
+  private Behavior<CopyInput> onDecided(Decided decided) {
     copy.guest = decided.guest();
     return follow();
   }
 
-  private Behavior<Input> onLeave() {
+  private Behavior<CopyInput> onLeave() {
     copy.isLeaving = true;
     return follow();
   }
 
-  private Behavior<Input> onStop() {
-    host.network().unregister(Copy.name(copy.guest.id()));
+  private Behavior<CopyInput> onStop() {
+    host.network().unregister(Host.nameOfCopy(copy.guest.id()));
     copy.halt();
     return this;
   }

@@ -1,6 +1,5 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.VmMessage.Diverged;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -17,7 +16,7 @@ final class Differing extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     tellArbiter();
     return this;
   }
@@ -27,7 +26,7 @@ final class Differing extends CopyState {
   }
 
   @Override
-  Behavior<Input> suspend() {
+  Behavior<CopyInput> suspend() {
     return halted("it differs");
   }
 }

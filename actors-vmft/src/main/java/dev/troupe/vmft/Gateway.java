@@ -21,21 +21,19 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * A guest's port on one node. It holds the clients' sockets over a takeover, as the network does in
  * the paper (§2.2): it keeps input until that is acknowledged, and drops output that it has seen.
  */
-final class Gateway extends AbstractBehavior<Gateway.Input> {
+final class Gateway extends AbstractBehavior<GatewayInput> {
   /** With so much input unacknowledged no client is read, until half of it is. */
   private static final int BACKLOG_BYTES = 2 << 20;
 
-  interface Input {}
+  record Decided(Guest guest) implements GatewayInput {}
 
-  record Decided(Guest guest) implements Input {}
+  record Listening(Endpoint endpoint) implements GatewayInput {}
 
-  record Listening(Endpoint endpoint) implements Input {}
+  record Accepted(long connection, Ports.Socket socket) implements GatewayInput {}
 
-  record Accepted(long connection, Ports.Socket socket) implements Input {}
+  record FromClient(Packet packet) implements GatewayInput {}
 
-  record FromClient(Packet packet) implements Input {}
-
-  private enum Signal implements Input {
+  private enum Signal implements GatewayInput {
     TICK,
     FLUSH
   }
@@ -50,7 +48,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
 
   private final Host host;
   private final Ports ports;
-  private final ActorRef<Hypervisor.Input> hypervisor;
+  private final ActorRef<HypervisorInput> hypervisor;
   private final SortedMap<Long, Ports.Socket> sockets = new TreeMap<>();
   private State state = State.CLOSED;
   private Guest guest;
@@ -60,10 +58,10 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   private boolean isHeld;
 
   private Gateway(
-      ActorContext<Input> context,
+      ActorContext<GatewayInput> context,
       Host host,
       Ports ports,
-      ActorRef<Hypervisor.Input> hypervisor,
+      ActorRef<HypervisorInput> hypervisor,
       Guest guest) {
     super(context);
     this.host = host;
@@ -78,8 +76,8 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     return "vm-gateway-" + Long.toHexString(guest);
   }
 
-  static Behavior<Input> create(
-      Host host, Ports ports, ActorRef<Hypervisor.Input> hypervisor, Guest guest) {
+  static Behavior<GatewayInput> create(
+      Host host, Ports ports, ActorRef<HypervisorInput> hypervisor, Guest guest) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
@@ -88,7 +86,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<GatewayInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(FromClient.class, this::onFromClient)
         .onMessage(Segment.class, this::onSegment)
@@ -102,7 +100,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
         .build();
   }
 
-  private Behavior<Input> onRecord(Guest now) {
+  private Behavior<GatewayInput> onRecord(Guest now) {
     Guest before = guest;
     guest = now;
     if (!now.is(Phase.RUNNING)) {
@@ -120,12 +118,12 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     return this;
   }
 
-  private Behavior<Input> onListening(Listening listening) {
-    hypervisor.tell(new Hypervisor.Listening(guest.id(), listening.endpoint()));
+  private Behavior<GatewayInput> onListening(Listening listening) {
+    hypervisor.tell(new HypervisorInput.Listening(guest.id(), listening.endpoint()));
     return this;
   }
 
-  private Behavior<Input> onAccepted(Accepted accepted) {
+  private Behavior<GatewayInput> onAccepted(Accepted accepted) {
     if (state == State.CLOSED) {
       accepted.socket().deliver(Packet.reset(accepted.connection()));
       return this;
@@ -142,7 +140,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     return this;
   }
 
-  private Behavior<Input> onFromClient(FromClient message) {
+  private Behavior<GatewayInput> onFromClient(FromClient message) {
     Packet packet = message.packet();
     if (socketFor(packet) != null) {
       forward(packet);
@@ -165,7 +163,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     }
   }
 
-  private Behavior<Input> flush() {
+  private Behavior<GatewayInput> flush() {
     isFlushDue = false;
     link.releaseAll();
     if (isHeld ? link.out.backlog() < BACKLOG_BYTES / 2 : link.out.backlog() > BACKLOG_BYTES) {
@@ -178,7 +176,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     return this;
   }
 
-  private Behavior<Input> onSegment(Segment segment) {
+  private Behavior<GatewayInput> onSegment(Segment segment) {
     if (state == State.CLOSED || segment.epoch() != guest.epoch()) {
       return this;
     }
@@ -199,14 +197,14 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     return flush();
   }
 
-  private Behavior<Input> onDetached(Detached detached) {
+  private Behavior<GatewayInput> onDetached(Detached detached) {
     if (detached.epoch() == guest.epoch() && detached.session() == link.session) {
       beginSession();
     }
     return this;
   }
 
-  private Behavior<Input> onTick() {
+  private Behavior<GatewayInput> onTick() {
     if (link.tick() > host.settings().timeout() && state == State.CONNECTED) {
       state = State.SWITCHING;
     }
@@ -222,7 +220,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   }
 
   private void send(ToCopy message) {
-    host.send(guest.pair().primary().node(), Copy.name(guest.id()), message);
+    host.send(guest.pair().primary().node(), Host.nameOfCopy(guest.id()), message);
   }
 
   private void beginSession() {
@@ -239,7 +237,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
     }
   }
 
-  private Behavior<Input> onStop() {
+  private Behavior<GatewayInput> onStop() {
     host.network().unregister(name(guest.id()));
     close();
     return this;

@@ -30,6 +30,8 @@ record Host(
     Predicate<String> isKnown,
     Supplier<Optional<String>> arbiter) {
 
+  static final String ARBITER = "vm-arbiter";
+
   /** For one run of the arbiter, whose network is fenced. */
   Host on(Network other) {
     return new Host(
@@ -43,7 +45,7 @@ record Host(
   }
 
   void sendToArbiter(ToArbiter message) {
-    arbiter.get().ifPresent(there -> send(there, Arbiter.NAME, message));
+    arbiter.get().ifPresent(there -> send(there, ARBITER, message));
   }
 
   Instant timeOfDay() {
@@ -52,5 +54,9 @@ record Host(
 
   long now() {
     return clock.monotonicNanos();
+  }
+
+  static String nameOfCopy(long guest) {
+    return "vm-copy-" + Long.toHexString(guest);
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.HypervisorInput.Listening;
 import dev.troupe.vmft.VmMessage.Heartbeat;
 import dev.troupe.vmft.VmMessage.Logged;
 import dev.troupe.vmft.VmMessage.Order;
@@ -33,35 +34,31 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * One on each node. It starts the copies and gateways that the arbiter's records call for, hands
  * each new record on to them, and reports on them in its heartbeats.
  */
-final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
+final class Hypervisor extends AbstractBehavior<HypervisorInput> {
   static final String NAME = "vm-hypervisor";
 
-  interface Input {}
-
-  record Listening(long guest, Endpoint endpoint) implements Input {}
-
   /** The node stops in order; completes when its copies have written their checkpoints. */
-  record Leave(CompletableFuture<Void> left) implements Input {}
+  record Leave(CompletableFuture<Void> left) implements HypervisorInput {}
 
-  private record CopyEnded(long guest) implements Input {}
+  private record CopyEnded(long guest) implements HypervisorInput {}
 
-  private enum Signal implements Input {
+  private enum Signal implements HypervisorInput {
     TICK
   }
 
   /** What the node has of one guest. */
   private static final class Slot {
-    final ActorRef<Gateway.Input> gateway;
+    final ActorRef<GatewayInput> gateway;
     Guest guest;
     Optional<Endpoint> endpoint = Optional.empty();
-    Optional<ActorRef<Copy.Input>> copy = Optional.empty();
+    Optional<ActorRef<CopyInput>> copy = Optional.empty();
     Optional<Report> report = Optional.empty();
     Optional<Console> console = Optional.empty();
 
     /** The epoch of the last copy that was created here. None is created twice. */
     long lastCreated;
 
-    Slot(ActorRef<Gateway.Input> gateway) {
+    Slot(ActorRef<GatewayInput> gateway) {
       this.gateway = gateway;
     }
   }
@@ -76,7 +73,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
   private long ticks;
 
   private Hypervisor(
-      ActorContext<Input> context, Copy.Means means, Ports ports, Runnable onRecords) {
+      ActorContext<HypervisorInput> context, Copy.Means means, Ports ports, Runnable onRecords) {
     super(context);
     this.host = means.host();
     this.means = means;
@@ -85,11 +82,11 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     host.network().register(NAME, ToHypervisor.class, context.getSelf());
   }
 
-  static Behavior<Input> create(
+  static Behavior<HypervisorInput> create(
       Host host,
       Ports ports,
       Checkpoints checkpoints,
-      ActorRef<Library.Input> library,
+      ActorRef<LibraryInput> library,
       Runnable onRecords) {
     return Behaviors.withTimers(
         timers -> {
@@ -103,7 +100,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<HypervisorInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(Report.class, this::onReport)
         .onMessageEquals(Signal.TICK, this::onTick)
@@ -116,7 +113,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
   }
 
   /** Records that were meant for an earlier incarnation may be older than the checkpoints. */
-  private Behavior<Input> onRecords(Records records) {
+  private Behavior<HypervisorInput> onRecords(Records records) {
     if (records.incarnation() != host.incarnation() || records.version() <= version || isSilent()) {
       return this;
     }
@@ -149,8 +146,8 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
   }
 
   /** Its failure ends this actor too, which the node notices. */
-  private ActorRef<Gateway.Input> spawnGateway(Guest guest) {
-    ActorRef<Gateway.Input> gateway =
+  private ActorRef<GatewayInput> spawnGateway(Guest guest) {
+    ActorRef<GatewayInput> gateway =
         getContext()
             .spawn(
                 Gateway.create(host, ports, getContext().getSelf(), guest),
@@ -177,8 +174,8 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     Stage stage = isSuspended ? Stage.SUSPENDED : Stage.GONE;
     if (guest.is(Phase.RUNNING) && (isNew || isSuspended)) {
       Console console = new Console();
-      ActorRef<Copy.Input> copy =
-          getContext().spawn(Copy.create(means, guest, id, console), Copy.name(guest.id()));
+      ActorRef<CopyInput> copy =
+          getContext().spawn(Copy.create(means, guest, id, console), Host.nameOfCopy(guest.id()));
       getContext().watchWith(copy, new CopyEnded(guest.id()));
       slot.copy = Optional.of(copy);
       slot.console = Optional.of(console);
@@ -197,7 +194,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
                 Optional.empty()));
   }
 
-  private Behavior<Input> onCopyEnded(CopyEnded ended) {
+  private Behavior<HypervisorInput> onCopyEnded(CopyEnded ended) {
     Slot slot = slots.get(ended.guest());
     if (slot != null) {
       slot.copy = Optional.empty();
@@ -207,7 +204,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     return leaveIfDone();
   }
 
-  private Behavior<Input> onReport(Report report) {
+  private Behavior<HypervisorInput> onReport(Report report) {
     Slot slot = slots.get(report.guest());
     if (slot != null) {
       boolean isNews = slot.report.filter(old -> old.stage() == report.stage()).isEmpty();
@@ -219,7 +216,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     return this;
   }
 
-  private Behavior<Input> onListening(Listening listening) {
+  private Behavior<HypervisorInput> onListening(Listening listening) {
     Slot slot = slots.get(listening.guest());
     if (slot != null && slot.guest.is(Phase.RUNNING)) {
       slot.endpoint = Optional.of(listening.endpoint());
@@ -228,7 +225,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     return this;
   }
 
-  private Behavior<Input> onTick() {
+  private Behavior<HypervisorInput> onTick() {
     if (++ticks % 2 == 0) {
       sendHeartbeat();
     }
@@ -275,7 +272,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
             times));
   }
 
-  private Behavior<Input> onReadLog(ReadLog read) {
+  private Behavior<HypervisorInput> onReadLog(ReadLog read) {
     Order order = read.order();
     GuestLog log =
         Optional.ofNullable(slots.get(read.guest()))
@@ -286,13 +283,13 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     return this;
   }
 
-  private Behavior<Input> onLeave(Leave leave) {
+  private Behavior<HypervisorInput> onLeave(Leave leave) {
     leaving = Optional.of(leave.left());
     slots.values().forEach(slot -> slot.copy.ifPresent(copy -> copy.tell(Copy.Signal.LEAVE)));
     return leaveIfDone();
   }
 
-  private Behavior<Input> leaveIfDone() {
+  private Behavior<HypervisorInput> leaveIfDone() {
     if (slots.values().stream().allMatch(slot -> slot.copy.isEmpty())) {
       leaving.ifPresent(left -> left.complete(null));
     }

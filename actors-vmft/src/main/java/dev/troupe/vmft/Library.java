@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * A node's programs, each in a file that its SHA-256 names. It fetches those of all guests from the
  * other nodes, and compiles one when a copy needs it.
  */
-final class Library extends AbstractBehavior<Library.Input> {
+final class Library extends AbstractBehavior<LibraryInput> {
   static final String NAME = "vm-library";
   private static final Logger LOG = LoggerFactory.getLogger(Library.class);
   static final String SUFFIX = ".wasm";
@@ -49,27 +49,25 @@ final class Library extends AbstractBehavior<Library.Input> {
   /** A program may have been refused only because the heap was full. */
   private static final Duration REFUSAL_KEPT = Duration.ofSeconds(30);
 
-  interface Input {}
-
   /** The guests of the arbiter's newest records. */
-  record Needed(List<Guest> guests) implements Input {}
+  record Needed(List<Guest> guests) implements LibraryInput {}
 
   /** Checks and stores a file, and gives its hash. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Store(byte[] file, CompletableFuture<String> stored) implements Input {}
+  record Store(byte[] file, CompletableFuture<String> stored) implements LibraryInput {}
 
   /** Is answered at once, by one of the next three. */
-  record Load(String program, ActorRef<Copy.Input> replyTo) implements Input {}
+  record Load(String program, ActorRef<CopyInput> replyTo) implements LibraryInput {}
 
-  record Loading(String progress, boolean isDiskFailing) implements Copy.Input {}
+  record Loading(String progress, boolean isDiskFailing) implements CopyInput {}
 
-  record Loaded(Program program) implements Copy.Input {}
+  record Loaded(Program program) implements CopyInput {}
 
-  record Unfit(String reason) implements Copy.Input {}
+  record Unfit(String reason) implements CopyInput {}
 
-  private record Done(Runnable then) implements Input {}
+  private record Done(Runnable then) implements LibraryInput {}
 
-  private enum Signal implements Input {
+  private enum Signal implements LibraryInput {
     TICK
   }
 
@@ -83,7 +81,7 @@ final class Library extends AbstractBehavior<Library.Input> {
 
     long unusedTicks;
     long compilingTicks;
-    Optional<Copy.Input> compiled = Optional.empty();
+    Optional<CopyInput> compiled = Optional.empty();
     ByteArrayOutputStream fetched = new ByteArrayOutputStream();
     String progress = "fetching the program";
     int source;
@@ -106,7 +104,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   private Optional<Set<String>> needed = Optional.empty();
 
   private Library(
-      ActorContext<Input> context,
+      ActorContext<LibraryInput> context,
       Host host,
       Folder folder,
       List<String> files,
@@ -124,7 +122,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   }
 
   /** With the nodes that may have programs. */
-  static Behavior<Input> create(
+  static Behavior<LibraryInput> create(
       Host host, Folder folder, Loader loader, Supplier<List<String>> nodes) throws IOException {
     List<String> files = folder.list();
     return Behaviors.withTimers(
@@ -139,7 +137,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<LibraryInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(Done.class, done -> doing(done.then()))
         .onMessage(Needed.class, now -> doing(() -> onNeeded(now.guests())))
@@ -151,7 +149,7 @@ final class Library extends AbstractBehavior<Library.Input> {
         .build();
   }
 
-  private Behavior<Input> doing(Runnable work) {
+  private Behavior<LibraryInput> doing(Runnable work) {
     work.run();
     return this;
   }
@@ -219,7 +217,7 @@ final class Library extends AbstractBehavior<Library.Input> {
     load.replyTo().tell(item.compiled.orElse(loading));
   }
 
-  private Copy.Input compile(Item item) throws IOException, NoSuchAlgorithmException {
+  private CopyInput compile(Item item) throws IOException, NoSuchAlgorithmException {
     byte[] file;
     try (InputStream in = folder.open(item.file())) {
       file = in.readAllBytes();
@@ -234,7 +232,7 @@ final class Library extends AbstractBehavior<Library.Input> {
     }
   }
 
-  private static void onCompiled(Item item, Copy.Input result) {
+  private static void onCompiled(Item item, CopyInput result) {
     item.compiled = Optional.of(result);
     item.compilingTicks = 0;
   }
@@ -352,7 +350,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   }
 
   private <T> void job(Callable<T> work, Consumer<T> then, Consumer<Throwable> failed) {
-    ActorRef<Input> self = getContext().getSelf();
+    ActorRef<LibraryInput> self = getContext().getSelf();
     host.executor()
         .execute(
             () -> {

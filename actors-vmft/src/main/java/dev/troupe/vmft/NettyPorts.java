@@ -53,11 +53,11 @@ final class NettyPorts implements Ports, AutoCloseable {
   }
 
   @Override
-  public Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway) {
+  public Runnable listen(GuestSpec spec, ActorRef<GatewayInput> gateway) {
     return open(spec, gateway::tell);
   }
 
-  Runnable open(GuestSpec spec, Consumer<Gateway.Input> gateway) {
+  Runnable open(GuestSpec spec, Consumer<GatewayInput> gateway) {
     int port = spec.port() == 0 ? 0 : spec.port() + settings.portOffset();
     Listener listener = new Listener(spec.name(), port, gateway);
     onLoop(listener::tryOwnPort);
@@ -91,14 +91,14 @@ final class NettyPorts implements Ports, AutoCloseable {
 
   private final class Listener {
     private final String guest;
-    private final Consumer<Gateway.Input> gateway;
+    private final Consumer<GatewayInput> gateway;
     private final int port;
     private final ClientPort sockets;
     private Channel server;
     private boolean isClosed;
     private int failures;
 
-    Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
+    Listener(String guest, int port, Consumer<GatewayInput> gateway) {
       this.guest = guest;
       this.sockets = new ClientPort("guest " + guest, settings.access(), new Users(), shared);
       this.port = port;

@@ -26,7 +26,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
   private final SocketChannel channel;
   private final Executor loop;
   private final Duration linger;
-  private final Consumer<Gateway.Input> gateway;
+  private final Consumer<GatewayInput> gateway;
   private ChannelFuture lastWrite;
   private boolean isClosing;
   private boolean isBroken;
@@ -39,7 +39,7 @@ final class NettySocket extends SimpleChannelInboundHandler<ByteBuf> implements 
       SocketChannel channel,
       Executor loop,
       Duration linger,
-      Consumer<Gateway.Input> gateway) {
+      Consumer<GatewayInput> gateway) {
     this.number = number;
     this.channel = channel;
     this.loop = loop;

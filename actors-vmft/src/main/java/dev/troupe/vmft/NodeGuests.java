@@ -32,11 +32,11 @@ final class NodeGuests implements Guests {
     <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
   }
 
-  private record Hosting(ActorRef<Library.Input> library, ActorRef<Hypervisor.Input> hypervisor) {}
+  private record Hosting(ActorRef<LibraryInput> library, ActorRef<HypervisorInput> hypervisor) {}
 
   private final Host host;
   private final Spawner spawner;
-  private final ActorRef<Client.Input> client;
+  private final ActorRef<ClientInput> client;
   private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile Optional<Hosting> hosting = Optional.empty();
@@ -57,9 +57,9 @@ final class NodeGuests implements Guests {
   Checkpoints hostGuests(Folder folder, Loader loader, Ports ports, Supplier<List<String>> nodes)
       throws IOException {
     Checkpoints checkpoints = new Checkpoints(folder);
-    ActorRef<Library.Input> library =
+    ActorRef<LibraryInput> library =
         spawner.spawn(Library.create(host, folder, loader, nodes), Library.NAME);
-    Behavior<Hypervisor.Input> hypervisor =
+    Behavior<HypervisorInput> hypervisor =
         Hypervisor.create(host, ports, checkpoints, library, () -> hasNewRecords = true);
     hosting = Optional.of(new Hosting(library, spawner.spawn(hypervisor, Hypervisor.NAME)));
     return checkpoints;

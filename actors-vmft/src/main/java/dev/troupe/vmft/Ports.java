@@ -18,5 +18,5 @@ interface Ports {
    *
    * @return stops the listening
    */
-  Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway);
+  Runnable listen(GuestSpec spec, ActorRef<GatewayInput> gateway);
 }

@@ -1,6 +1,5 @@
 package dev.troupe.vmft;
 
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.Entry.Arrival;
 import dev.troupe.vmft.Entry.Hashed;
 import dev.troupe.vmft.Guest.CopyId;
@@ -108,7 +107,7 @@ final class Primary extends CopyState {
       return new Piece(entries, true);
     }
 
-    private Behavior<Input> onPiece(Piece piece) {
+    private Behavior<CopyInput> onPiece(Piece piece) {
       isBusy = false;
       isPauseDue = piece.isLast();
       log.append(piece.entries());
@@ -182,7 +181,7 @@ final class Primary extends CopyState {
   }
 
   @Override
-  Behavior<Input> onRecord() {
+  Behavior<CopyInput> onRecord() {
     Optional<CopyId> backup = copy.guest.pair().backup();
     if (copy.guest.epoch() > copy.epoch
         || backup.filter(it -> !CopyRules.wantsBackup(copy.guest, it)).isPresent()) {
@@ -196,7 +195,7 @@ final class Primary extends CopyState {
   }
 
   @Override
-  Behavior<Input> onMessage(Input message) {
+  Behavior<CopyInput> onMessage(CopyInput message) {
     if (message instanceof Segment segment && segment.epoch() == copy.epoch) {
       gateways.onSegment(segment);
     } else if (message instanceof Ack ack && ack.epoch() == copy.epoch && log != null) {
@@ -211,7 +210,7 @@ final class Primary extends CopyState {
   }
 
   /** Begins whatever can begin now. */
-  private Behavior<Input> proceed() {
+  private Behavior<CopyInput> proceed() {
     if (view.end().isEmpty()) {
       state.advance();
       stepIfDue();
@@ -270,7 +269,7 @@ final class Primary extends CopyState {
   }
 
   /** The guest runs on while its output waits (§2.2). */
-  private Behavior<Input> onStepped(Stepped step) {
+  private Behavior<CopyInput> onStepped(Stepped step) {
     isStepping = false;
     steppedAt = host.now();
     view = step.view();
@@ -285,7 +284,7 @@ final class Primary extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     if (log != null && !log.tick()) {
       LOG.warn("The backup of guest {} on {} is silent", copy.guest.name(), log.backup.node());
       return new Claiming(copy, true);

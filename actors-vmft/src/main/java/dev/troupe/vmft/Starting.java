@@ -1,7 +1,6 @@
 package dev.troupe.vmft;
 
 import dev.troupe.vmft.Checkpoints.Checkpoint;
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Ack;
@@ -46,7 +45,7 @@ final class Starting extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     if (isNewBackup) {
       copy.sendToCopy(copy.guest.pair().primary(), new Ack(copy.epoch, Stage.STARTING, 0, 0, true));
     }
@@ -58,7 +57,7 @@ final class Starting extends CopyState {
   }
 
   @Override
-  Behavior<Input> onMessage(Input message) {
+  Behavior<CopyInput> onMessage(CopyInput message) {
     if (isBooting) {
       return this;
     }
@@ -102,7 +101,7 @@ final class Starting extends CopyState {
     }
   }
 
-  private Behavior<Input> onBooted(Optional<Exception> failure) {
+  private Behavior<CopyInput> onBooted(Optional<Exception> failure) {
     isBooting = false;
     if (failure.orElse(null) instanceof Checkpoints.Damaged damaged) {
       LOG.error("Guest {}: {}", copy.guest.name(), damaged.getMessage());
@@ -116,7 +115,7 @@ final class Starting extends CopyState {
   }
 
   /** A copy with a checkpoint tries for ever, as it may have the only state. */
-  private Behavior<Input> cannotBoot(String reason) {
+  private Behavior<CopyInput> cannotBoot(String reason) {
     detail = CANNOT + reason;
     retryIn = RETRY_TICKS;
     if (!isNewBackup && checkpoint().isEmpty()) {
@@ -127,7 +126,7 @@ final class Starting extends CopyState {
 
   /** A checkpoint that is being resumed must be written again, so that job is awaited. */
   @Override
-  Behavior<Input> suspend() {
+  Behavior<CopyInput> suspend() {
     return isBooting ? this : halted("it was stopped before it ran");
   }
 }

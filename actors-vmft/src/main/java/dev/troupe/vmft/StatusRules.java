@@ -16,9 +16,6 @@ import java.util.stream.Stream;
 
 /** Describes a guest to its users. */
 record StatusRules(Nodes nodes) {
-  static final String NOT_LISTENING =
-      "it has never asked for a client: a guest cannot open a port, and must accept on descriptor 3; in Go,"
-          + " replace ListenAndServe by http.Serve with net.FileListener, as in examples/guest-go";
 
   private record Told(State state, String detail) {}
 
@@ -89,7 +86,7 @@ record StatusRules(Nodes nodes) {
 
   private static Stream<String> warnings(Report report) {
     return Stream.of(
-        has(report, ListenerUse.IGNORED) ? NOT_LISTENING : "",
+        has(report, ListenerUse.IGNORED) ? Vm.NOT_LISTENING : "",
         report
             .checkpointProblem()
             .map(problem -> report.copy().node() + ": " + problem)

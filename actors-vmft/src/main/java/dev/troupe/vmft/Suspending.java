@@ -1,7 +1,6 @@
 package dev.troupe.vmft;
 
 import dev.troupe.vmft.Checkpoints.Checkpoint;
-import dev.troupe.vmft.Copy.Input;
 import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Stage;
 import java.io.IOException;
@@ -39,7 +38,7 @@ final class Suspending extends CopyState {
   }
 
   /** The state stays in memory for as long as the disk does not take it. */
-  private Behavior<Input> onWritten(String failure) {
+  private Behavior<CopyInput> onWritten(String failure) {
     if (failure.isEmpty()) {
       return halted("its checkpoint is written");
     }
@@ -55,7 +54,7 @@ final class Suspending extends CopyState {
   }
 
   @Override
-  Behavior<Input> onTick() {
+  Behavior<CopyInput> onTick() {
     if (retryIn > 0 && --retryIn == 0) {
       write();
     }
@@ -65,7 +64,7 @@ final class Suspending extends CopyState {
   }
 
   @Override
-  Behavior<Input> suspend() {
+  Behavior<CopyInput> suspend() {
     return this;
   }
 }

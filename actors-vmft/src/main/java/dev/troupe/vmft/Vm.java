@@ -38,6 +38,11 @@ import java.util.zip.CRC32C;
  * Only the jobs of one {@link Copy} touch it, one at a time.
  */
 final class Vm {
+
+  static final String NOT_LISTENING =
+      "it has never asked for a client: a guest cannot open a port, and must accept on descriptor 3; in Go,"
+          + " replace ListenAndServe by http.Serve with net.FileListener, as in examples/guest-go";
+
   private static final byte[] NOTHING = {};
   private static final long PRIME = 1_000_003;
 
@@ -173,7 +178,7 @@ final class Vm {
         how.phase() == Phase.EXITED && machine.listenerUse() != ListenerUse.USED;
     return machine
         .memoryShortage()
-        .or(() -> exitedUnasked ? Optional.of(StatusRules.NOT_LISTENING) : Optional.empty())
+        .or(() -> exitedUnasked ? Optional.of(NOT_LISTENING) : Optional.empty())
         .filter(cause -> !how.reason().equals(Guest.exitReason(0)))
         .map(cause -> new End(how.phase(), how.reason() + "; " + cause))
         .orElse(how);

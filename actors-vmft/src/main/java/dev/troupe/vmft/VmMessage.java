@@ -19,15 +19,15 @@ import java.util.SortedMap;
 @SuppressWarnings("ArrayRecordComponent")
 interface VmMessage extends KryoMessage {
 
-  interface ToCopy extends VmMessage, Copy.Input {}
+  interface ToCopy extends VmMessage, CopyInput {}
 
-  interface ToGateway extends VmMessage, Gateway.Input {}
+  interface ToGateway extends VmMessage, GatewayInput {}
 
-  interface ToArbiter extends VmMessage, Arbiter.Input {}
+  interface ToArbiter extends VmMessage, ArbiterInput {}
 
-  interface ToHypervisor extends VmMessage, Hypervisor.Input {}
+  interface ToHypervisor extends VmMessage, HypervisorInput {}
 
-  interface ToLibrary extends VmMessage, Library.Input {}
+  interface ToLibrary extends VmMessage, LibraryInput {}
 
   /**
    * A stretch of the log channel; without entries a heartbeat.
@@ -133,7 +133,7 @@ interface VmMessage extends KryoMessage {
       Figures figures,
       Optional<ListenerUse> listener,
       Optional<String> checkpointProblem)
-      implements KryoMessage, Hypervisor.Input {}
+      implements KryoMessage, HypervisorInput {}
 
   /**
    * A node's heartbeat.
@@ -192,7 +192,7 @@ interface VmMessage extends KryoMessage {
   /** The arbiter passes an order for logs on to the primary's node. */
   record ReadLog(long guest, Order order) implements ToHypervisor {}
 
-  sealed interface Answer extends VmMessage, Client.Input {
+  sealed interface Answer extends VmMessage, ClientInput {
     long order();
   }
 

@@ -82,7 +82,7 @@ public final class VmNode implements Extension {
       actors.addAll(
           masters.host(
               MASTERS_ROLE,
-              Arbiter.NAME,
+              Host.ARBITER,
               run -> Arbiter.create(host.on(run.network()), isSuspected)));
       NodeGuests guests =
           new NodeGuests(

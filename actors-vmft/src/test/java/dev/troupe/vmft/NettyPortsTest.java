@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class NettyPortsTest {
   private static final int BYTES = 32 << 20;
 
-  private final BlockingQueue<Gateway.Input> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<GatewayInput> told = new LinkedBlockingQueue<>();
   private NettyPorts ports;
   private Socket client;
 

@@ -115,7 +115,7 @@ record EntityChecks(EntityWorld<?> world) {
         .thenCompose(
             page -> {
               for (FeedPage.Item item : page.items()) {
-                Feed.Stored change = Indexes.read(Feed.Stored.class, item.bytes());
+                StoredChange change = Indexes.read(StoredChange.class, item.bytes());
                 found
                     .computeIfAbsent(type + "/" + change.id(), first -> new ArrayList<>())
                     .add(change.transaction());

@@ -45,7 +45,7 @@ final class EntityWorld<A> extends World {
                   network, (to, message) -> send(network, to, (TxMessage) message), Hints.NONE),
               network,
               node.random(),
-              TxNode.COORDINATOR);
+              MemberRoutes.COORDINATOR);
       sites =
           new LocalSites(
               system,
@@ -57,7 +57,7 @@ final class EntityWorld<A> extends World {
     private void send(Network network, Address to, TxMessage message) {
       commits.see(message);
       watch.see(name, to, message);
-      if (to.node().equals(TxNode.COORDINATOR.hosts().get(0).node())) {
+      if (to.node().equals(MemberRoutes.COORDINATOR.hosts().get(0).node())) {
         SimulatedGroup.MEMBERS.forEach(
             voter -> network.send(SimulatedNetwork.address(voter, to.actor()), message));
       } else {

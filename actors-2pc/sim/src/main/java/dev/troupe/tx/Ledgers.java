@@ -68,13 +68,13 @@ final class Ledgers {
       TxSettings settings = TxSettings.of(PLAIN_JOURNAL.withFallback(system.settings().config()));
       Site own = TxWorld.site("second", List.of(node));
       setup = new TxSetup(settings, usual.network(), usual.clock(), usual.random(), own);
-      root.spawnAnonymous(Coordinator.create(setup));
+      root.spawnAnonymous(TransactionCoordinator.create(setup));
     }
     Application last = applications.get(node);
     Manager manager = new Manager(node, last == null ? 1 : last.manager().incarnation() + 1);
     Site site = TxWorld.site(NAME, List.of(node));
     XaDatabase xa = new XaDatabase(site, database.sourceFor(manager), system.executionContext());
-    root.spawnAnonymous(ResourceParticipant.create(setup, site, new Slow(xa, system, world)));
+    root.spawnAnonymous(ResourceManager.create(setup, site, new Slow(xa, system, world)));
     applications.put(
         node,
         new Application(

@@ -126,15 +126,17 @@ final class TxWorld extends World {
     }
     if (node.nodeName().equals(CLIENT)) {
       resource.working.clear();
-      root.spawnAnonymous(ResourceParticipant.create(setup, outside, resource));
+      root.spawnAnonymous(ResourceManager.create(setup, outside, resource));
       return;
     }
 
     for (Site site : List.of(coordinator, a, b)) {
       Function<TxSetup, Behavior<SiteCommand>> actor =
           site.equals(coordinator)
-              ? own -> Coordinator.create(own, (from, to) -> note(atCoordinator, from, to))
-              : own -> Participant.create(own, site, (from, to) -> note(atParticipants, from, to));
+              ? own ->
+                  TransactionCoordinator.create(own, (from, to) -> note(atCoordinator, from, to))
+              : own ->
+                  TableParticipant.create(own, site, (from, to) -> note(atParticipants, from, to));
       if (onGroup) {
         ReplicatedSite.start(root.getSystem(), setup, site, actor);
       } else if (site.hosts().get(0).node().equals(node.nodeName())) {

@@ -43,7 +43,7 @@ class IndexesTest extends TxScene {
 
   private List<String> fed(String feed, long after) {
     return ask(group -> group.feed(feed, after)).items().stream()
-        .map(item -> Indexes.read(Feed.Stored.class, item.bytes()))
+        .map(item -> Indexes.read(StoredChange.class, item.bytes()))
         .map(
             change ->
                 change.id()

@@ -22,7 +22,7 @@ final class BufferPool implements Volume {
       "the writer may lack the last commits, because fewer than four of six segments confirm it; only a replica's session can read";
 
   private final Host host;
-  private final Consumer<Instance.Input> instance;
+  private final Consumer<InstanceInput> instance;
   private final PageCache cache;
   private final TreeSet<View> pins =
       new TreeSet<>(
@@ -72,7 +72,7 @@ final class BufferPool implements Volume {
     }
   }
 
-  BufferPool(Host host, Consumer<Instance.Input> instance) {
+  BufferPool(Host host, Consumer<InstanceInput> instance) {
     this.host = host;
     this.instance = instance;
     this.cache = new PageCache(host.settings.cacheBytes());

@@ -19,6 +19,13 @@ import java.util.random.RandomGenerator;
 
 /** What the participants on one node share, and all that they know of the outside. */
 final class Host {
+
+  static final String INSTANCE = "aurora-instance";
+
+  static final String STORAGE_NODE = "aurora-storage";
+
+  static final String MANAGER = "aurora-manager";
+
   final String node;
   final VolumeSettings settings;
   final Network network;
@@ -95,12 +102,11 @@ final class Host {
   }
 
   void sendToManager(ToManager message) {
-    manager().ifPresent(there -> send(there, Manager.NAME, message));
+    manager().ifPresent(there -> send(there, MANAGER, message));
   }
 
   void sendToSegment(String to, int group, long segment, Request request) {
-    send(
-        to, StorageNode.NAME, new ToStorage(configuration.volume(), node, group, segment, request));
+    send(to, STORAGE_NODE, new ToStorage(configuration.volume(), node, group, segment, request));
   }
 
   /** Whichever of the two nodes has the older configuration gets the newer one. */

@@ -75,7 +75,7 @@ final class Inspection {
     segment.askedAt = ticks;
     host.send(
         segment.copy.node(),
-        StorageNode.NAME,
+        Host.STORAGE_NODE,
         new ToStorage(
             configuration.volume(),
             host.node,

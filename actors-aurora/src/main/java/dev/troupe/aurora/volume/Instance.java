@@ -14,12 +14,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * A node's database instance: one actor that is a {@link Replica}, or the {@link Writer} while the
  * manager has appointed it. This class is what all its states do. Nothing of it is durable.
  */
-abstract class Instance extends AbstractBehavior<Instance.Input> {
-  static final String NAME = "aurora-instance";
+abstract class Instance extends AbstractBehavior<InstanceInput> {
 
-  interface Input {}
-
-  enum Signal implements Input {
+  enum Signal implements InstanceInput {
     TICK,
     /** The host has a newer configuration. */
     RECONFIGURED,
@@ -28,7 +25,7 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
   }
 
   /** What outlives each state. */
-  record Parts(ActorContext<Input> context, Host host, BufferPool pool, PageReads reads) {}
+  record Parts(ActorContext<InstanceInput> context, Host host, BufferPool pool, PageReads reads) {}
 
   final Parts parts;
   final Host host;
@@ -41,12 +38,12 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
     this.pool = parts.pool();
   }
 
-  static Behavior<Input> create(Host host, BufferPool pool) {
+  static Behavior<InstanceInput> create(Host host, BufferPool pool) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
                 context -> {
-                  host.network.register(NAME, ToInstance.class, context.getSelf());
+                  host.network.register(Host.INSTANCE, ToInstance.class, context.getSelf());
                   timers.startTimerWithFixedDelay(Signal.TICK, host.settings.tick());
                   Parts parts = new Parts(context, host, pool, new PageReads(host, pool));
                   return new Replica.Attaching(parts, Configuration.NONE);
@@ -65,14 +62,14 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
   abstract Instance onConfiguration(Configuration now);
 
   /** Any other input. One that was meant for an earlier state is dropped. */
-  abstract Instance onInput(Input input);
+  abstract Instance onInput(InstanceInput input);
 
   @Override
-  public final Receive<Input> createReceive() {
+  public final Receive<InstanceInput> createReceive() {
     return newReceiveBuilder().onAnyMessage(this::handle).build();
   }
 
-  private Behavior<Input> handle(Input input) {
+  private Behavior<InstanceInput> handle(InstanceInput input) {
     Instance next = this;
     if (input instanceof PageReads.Fetch fetch) {
       parts.reads().onFetch(fetch);

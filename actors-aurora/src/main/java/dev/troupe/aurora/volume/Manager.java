@@ -40,20 +40,17 @@ import org.slf4j.LoggerFactory;
  * The storage control plane (§3.3, §5), one of the cluster's masters. It places the segments,
  * appoints the writer, and records epochs and truncations. Reads and commits never pass it.
  */
-final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
-  static final String NAME = "aurora-manager";
+final class Manager extends GuardedMaster<ManagerInput, Event, Configuration> {
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
   private static final int SNAPSHOT_EVENTS = 200;
   private static final int ZONES = 3;
 
-  interface Input {}
-
-  private enum Signal implements Input {
+  private enum Signal implements ManagerInput {
     TICK
   }
 
-  private final ActorContext<Input> context;
-  private final TimerScheduler<Input> timers;
+  private final ActorContext<ManagerInput> context;
+  private final TimerScheduler<ManagerInput> timers;
   private final Host host;
   private Nodes nodes;
   private PromotionRules promotion;
@@ -61,14 +58,15 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
   private LossAcceptance loss;
   private long ticksWithNodes;
 
-  private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
-    super(context, Input.class, NAME, Duration.ofMillis(200), Duration.ofSeconds(2));
+  private Manager(
+      ActorContext<ManagerInput> context, TimerScheduler<ManagerInput> timers, Host host) {
+    super(context, ManagerInput.class, Host.MANAGER, Duration.ofMillis(200), Duration.ofSeconds(2));
     this.context = context;
     this.timers = timers;
     this.host = host;
   }
 
-  static Behavior<Input> create(Host host) {
+  static Behavior<ManagerInput> create(Host host) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new Manager(context, timers, host).guarded()));
   }
@@ -99,16 +97,16 @@ final class Manager extends GuardedMaster<Manager.Input, Event, Configuration> {
     promotion = new PromotionRules(host.settings, nodes, host.node);
     check = new JournalCheck(host, nodes);
     loss = new LossAcceptance(host, nodes);
-    host.network.register(NAME, ToManager.class, context.getSelf());
+    host.network.register(Host.MANAGER, ToManager.class, context.getSelf());
     timers.startSingleTimer(Signal.TICK, host.settings.tick());
   }
 
   @Override
-  public CommandHandler<Input, Event, Configuration> commandHandler() {
+  public CommandHandler<ManagerInput, Event, Configuration> commandHandler() {
     return releasing(handlers());
   }
 
-  private CommandHandler<Input, Event, Configuration> handlers() {
+  private CommandHandler<ManagerInput, Event, Configuration> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Heartbeat.class, this::onHeartbeat)

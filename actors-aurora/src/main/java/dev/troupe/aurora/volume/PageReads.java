@@ -28,7 +28,7 @@ final class PageReads {
 
   /** A page at a durable point. */
   record Fetch(long page, Point at, long deadline, CompletableFuture<byte[]> image)
-      implements Instance.Input {}
+      implements InstanceInput {}
 
   /** What the writer knows of a segment. */
   interface Completeness {

@@ -38,19 +38,19 @@ abstract class RedoJournal extends AbstractPersistentActor {
   }
 
   /** An event that is on the disk. */
-  record Stored(long number, Event event) implements Segment.Input {}
+  record Stored(long number, Event event) implements SegmentInput {}
 
-  record Replayed(long lastEvent) implements Segment.Input {}
+  record Replayed(long lastEvent) implements SegmentInput {}
 
-  private final ActorRef<Segment.Input> segment;
+  private final ActorRef<SegmentInput> segment;
   private boolean erasing;
 
-  private RedoJournal(ActorRef<Segment.Input> segment) {
+  private RedoJournal(ActorRef<SegmentInput> segment) {
     this.segment = segment;
   }
 
   /** Pekko asks for the names while the super class is constructed, so they are no fields. */
-  static Props props(String id, String plugin, ActorRef<Segment.Input> segment) {
+  static Props props(String id, String plugin, ActorRef<SegmentInput> segment) {
     return Props.create(
             RedoJournal.class,
             () ->

@@ -118,13 +118,13 @@ abstract sealed class Replica extends Instance {
       long lsn = pool.durable().lsn();
       host.send(
           configuration.writer(),
-          NAME,
+          Host.INSTANCE,
           new Follow(configuration.volume(), host.node, lsn, pool.oldestRead(), askedAt));
     }
   }
 
   @Override
-  final Instance onInput(Input input) {
+  final Instance onInput(InstanceInput input) {
     if (!configuration.isFounded()) {
       return this; // meant for an earlier run of this node
     }

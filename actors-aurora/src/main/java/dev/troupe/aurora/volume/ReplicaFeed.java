@@ -41,7 +41,7 @@ final class ReplicaFeed {
     followers.forEach(
         (node, follower) -> {
           if (ticks - follower.heardAt <= host.settings.timeoutTicks()) {
-            host.send(node, Instance.NAME, advance);
+            host.send(node, Host.INSTANCE, advance);
             host.meters.streamBytes.add(RedoRecord.bytesInMessage(advance.records()));
           }
         });
@@ -53,7 +53,7 @@ final class ReplicaFeed {
       follower = new Follower();
       follower.levelAt = host.now();
       followers.put(follow.node(), follower);
-      host.send(follow.node(), Instance.NAME, new Advance(vdl.lsn(), vdl, List.of(), host.now()));
+      host.send(follow.node(), Host.INSTANCE, new Advance(vdl.lsn(), vdl, List.of(), host.now()));
     }
     follower.last = follow;
     follower.heardAt = ticks;
@@ -79,7 +79,7 @@ final class ReplicaFeed {
           if (ticks - follower.heardAt > 1) {
             measure(follower, vdl);
           }
-          host.send(node, Instance.NAME, new Advance(vdl.lsn(), vdl, List.of(), askedAt));
+          host.send(node, Host.INSTANCE, new Advance(vdl.lsn(), vdl, List.of(), askedAt));
         });
   }
 

@@ -38,13 +38,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * else happens in the background. In each state it answers what it truly can, and the states differ
  * in how it catches up.
  */
-abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
+abstract sealed class Segment extends AbstractBehavior<SegmentInput> {
   /** Ticks without news after which even a complete segment asks a peer. */
   private static final int GOSSIP_TICKS = 10;
 
-  interface Input {}
-
-  enum Signal implements Input {
+  enum Signal implements SegmentInput {
     /** The journal has deleted all events. */
     ERASED
   }
@@ -52,16 +50,16 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   /**
    * @param crowded whether the node has more redo than it may keep
    */
-  record Tick(boolean crowded) implements Input {}
+  record Tick(boolean crowded) implements SegmentInput {}
 
-  record Reconfigured(Configuration configuration) implements Input {}
+  record Reconfigured(Configuration configuration) implements SegmentInput {}
 
   /** The end of a job on another thread. */
-  record Finished(Runnable then) implements Input {}
+  record Finished(Runnable then) implements SegmentInput {}
 
   /** What a segment is, and what it works with. */
   record Parts(
-      ActorContext<Input> context,
+      ActorContext<SegmentInput> context,
       Host host,
       PageStore store,
       long id,
@@ -319,7 +317,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   }
 
   @Override
-  public final Receive<Input> createReceive() {
+  public final Receive<SegmentInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(ToStorage.class, this::onRequest)
         .onMessage(Stored.class, this::onStored)
@@ -329,7 +327,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
         .build();
   }
 
-  private Behavior<Input> onRequest(ToStorage message) {
+  private Behavior<SegmentInput> onRequest(ToStorage message) {
     Request request = message.request();
     String from = message.from();
     if (request instanceof InEpoch stamped && stamped.epoch() != log.epoch()) {
@@ -342,14 +340,14 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     } else if (request instanceof PageRead answer) {
       pages.mend(answer);
     } else if (request instanceof AskDurable) {
-      host.send(from, Instance.NAME, new Durable(id, hot.durable()));
+      host.send(from, Host.INSTANCE, new Durable(id, hot.durable()));
     } else if (log.isEpochDurable()) {
       return onRequestAboutLog(from, request);
     }
     return this;
   }
 
-  private Behavior<Input> onRequestAboutLog(String from, Request request) {
+  private Behavior<SegmentInput> onRequestAboutLog(String from, Request request) {
     long batchBytes = host.settings.batchBytes();
     long epoch = log.epoch();
     Point durable = hot.durable();
@@ -359,7 +357,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
           hot.between(Math.max(survey.after(), durable.lsn()), Long.MAX_VALUE);
       List<RedoRecord> batch = RedoRecord.batch(rest, batchBytes);
       Surveyed answer = new Surveyed(epoch, id, survey.after(), durable, batch, rest.hasNext());
-      host.send(from, Instance.NAME, answer);
+      host.send(from, Host.INSTANCE, answer);
     } else if (request instanceof Pull pull) {
       List<RedoRecord> batch =
           pull.after() < merged
@@ -399,13 +397,13 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   private void onRead(String from, ReadPage read) {
     PageRead answer = pages.read(read.page(), read.tail());
     if (read.asker() == 0) {
-      host.send(from, Instance.NAME, answer);
+      host.send(from, Host.INSTANCE, answer);
     } else {
       host.sendToSegment(from, group, read.asker(), answer);
     }
   }
 
-  private Behavior<Input> onStored(Stored stored) {
+  private Behavior<SegmentInput> onStored(Stored stored) {
     log.onStored(stored);
     acknowledge();
     if (stored.event() instanceof RedoJournal.EpochEntered) {
@@ -418,11 +416,11 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   final void acknowledge() {
     if (log.isEpochDurable() && !memory.configuration.writer().isEmpty()) {
       Ack ack = new Ack(log.epoch(), group, id, hot.scl(), host.full, memory.sentAt);
-      host.send(memory.configuration.writer(), Instance.NAME, ack);
+      host.send(memory.configuration.writer(), Host.INSTANCE, ack);
     }
   }
 
-  private Behavior<Input> tick(Tick tick) {
+  private Behavior<SegmentInput> tick(Tick tick) {
     memory.crowded = tick.crowded();
     memory.quietTicks++;
     pages.scrub(request -> toPeer(host.random.nextInt(), request));
@@ -434,7 +432,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     return next;
   }
 
-  private Behavior<Input> onReconfigured(Reconfigured told) {
+  private Behavior<SegmentInput> onReconfigured(Reconfigured told) {
     Configuration now = told.configuration();
     if (SegmentLifecycle.isRemoved(id, now)) {
       return SegmentLifecycle.removing(memory.parts, pages::isWriting);
@@ -449,7 +447,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     return this;
   }
 
-  private Behavior<Input> onFinished(Finished job) {
+  private Behavior<SegmentInput> onFinished(Finished job) {
     job.then().run();
     return this;
   }

@@ -5,7 +5,6 @@ import dev.troupe.aurora.volume.RedoJournal.Appended;
 import dev.troupe.aurora.volume.RedoJournal.EpochEntered;
 import dev.troupe.aurora.volume.RedoJournal.Replayed;
 import dev.troupe.aurora.volume.RedoJournal.Stored;
-import dev.troupe.aurora.volume.Segment.Input;
 import dev.troupe.aurora.volume.Segment.Reconfigured;
 import dev.troupe.aurora.volume.VolumeMessage.SegmentReport;
 import java.util.function.BooleanSupplier;
@@ -46,7 +45,7 @@ final class SegmentLifecycle {
    * @param saved with the event 0 for a segment that has never answered
    * @param shared gives the copy of a replayed record that the node's segments share
    */
-  static Behavior<Input> start(
+  static Behavior<SegmentInput> start(
       Host host,
       PageStore store,
       long id,
@@ -67,7 +66,7 @@ final class SegmentLifecycle {
         });
   }
 
-  private Behavior<Input> whileStarting(Input input) {
+  private Behavior<SegmentInput> whileStarting(SegmentInput input) {
     if (input instanceof Reconfigured told) {
       configuration = told.configuration();
     } else if (input instanceof Stored stored) {
@@ -88,7 +87,7 @@ final class SegmentLifecycle {
         : event;
   }
 
-  private Behavior<Input> onReplayed(long lastEvent) {
+  private Behavior<SegmentInput> onReplayed(long lastEvent) {
     replayed = true;
     log.onReplayed(lastEvent);
     if (isRemoved(parts.id(), configuration)) {
@@ -104,7 +103,7 @@ final class SegmentLifecycle {
     return Behaviors.same();
   }
 
-  private Behavior<Input> serve() {
+  private Behavior<SegmentInput> serve() {
     parts.context().getSelf().tell(new Reconfigured(configuration));
     Segment.Memory memory = new Segment.Memory(parts, log, configuration);
     if (saved.event() > 0) { // it may have granted a lease just before it stopped
@@ -115,7 +114,7 @@ final class SegmentLifecycle {
   }
 
   /** Its disk does not have what the others count on, so it answers nobody until it is replaced. */
-  static Behavior<Input> lost(Segment.Parts parts, String why, BooleanSupplier isWriting) {
+  static Behavior<SegmentInput> lost(Segment.Parts parts, String why, BooleanSupplier isWriting) {
     LOG.warn("Segment {} {}, and waits to be replaced", parts.id(), why);
     parts.host().segments.put(parts.id(), SegmentReport.away(parts.id()));
     return Behaviors.receiveMessage(
@@ -138,7 +137,7 @@ final class SegmentLifecycle {
   /**
    * Deletes the events first: while its checkpoint is there, a start takes the removal up again.
    */
-  static Behavior<Input> removing(Segment.Parts parts, BooleanSupplier isWriting) {
+  static Behavior<SegmentInput> removing(Segment.Parts parts, BooleanSupplier isWriting) {
     parts.host().segments.remove(parts.id());
     parts.journal().accept(RedoJournal.Erase.INSTANCE);
     boolean[] erased = {false};

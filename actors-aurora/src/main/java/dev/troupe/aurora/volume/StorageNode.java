@@ -28,20 +28,17 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * A node's disk. It is the parent of the segments that the configuration puts there, and passes
  * their messages on. If one of them fails, all start again from the disk.
  */
-final class StorageNode extends AbstractBehavior<StorageNode.Input> {
-  static final String NAME = "aurora-storage";
+final class StorageNode extends AbstractBehavior<StorageNodeInput> {
 
-  interface Input {}
-
-  enum Signal implements Input {
+  enum Signal implements StorageNodeInput {
     TICK,
     /** The host has a newer configuration. */
     RECONFIGURED
   }
 
-  private record Ended(long segment) implements Input {}
+  private record Ended(long segment) implements StorageNodeInput {}
 
-  private record Child(long id, int group, ActorRef<Segment.Input> actor) {}
+  private record Child(long id, int group, ActorRef<SegmentInput> actor) {}
 
   private final Host host;
   private final Store disk;
@@ -59,7 +56,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   /** Counts down from the end of a segment to a look for what it could not delete. */
   private long ticksToSweep;
 
-  private StorageNode(ActorContext<Input> context, Host host, Store disk) {
+  private StorageNode(ActorContext<StorageNodeInput> context, Host host, Store disk) {
     super(context);
     this.host = host;
     this.disk = disk;
@@ -72,11 +69,11 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     host.disk = identity.disk();
     spawnSaved();
     spawnNew();
-    host.network.register(NAME, ToStorage.class, context.getSelf());
+    host.network.register(Host.STORAGE_NODE, ToStorage.class, context.getSelf());
   }
 
-  static Behavior<Input> create(Host host, Supplier<Store> open) {
-    Behavior<Input> started =
+  static Behavior<StorageNodeInput> create(Host host, Supplier<Store> open) {
+    Behavior<StorageNodeInput> started =
         Behaviors.withTimers(
             timers ->
                 Behaviors.setup(
@@ -103,7 +100,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   }
 
   @Override
-  public Receive<Input> createReceive() {
+  public Receive<StorageNodeInput> createReceive() {
     return newReceiveBuilder()
         .onMessage(ToStorage.class, this::onMessage)
         .onMessageEquals(Signal.TICK, this::onTick)
@@ -114,7 +111,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
         .build();
   }
 
-  private Behavior<Input> onMessage(ToStorage message) {
+  private Behavior<StorageNodeInput> onMessage(ToStorage message) {
     boolean found = false;
     if (message.volume() == configuration.volume()) {
       for (Child child : segments.values()) {
@@ -131,7 +128,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     return this;
   }
 
-  private Behavior<Input> onTick() {
+  private Behavior<StorageNodeInput> onTick() {
     host.full = !disk.hasSpaceToShrink();
     if (host.segments.size() >= segments.size()) {
       replayed.clear();
@@ -151,7 +148,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   }
 
   /** It is saved first, so that a node can serve reads after a start without the manager. */
-  private Behavior<Input> reconfigure() {
+  private Behavior<StorageNodeInput> reconfigure() {
     Configuration now = host.configuration;
     boolean isOwn = !configuration.isFounded() || configuration.volume() == now.volume();
     if (isOwn && now.version() > configuration.version()) {
@@ -188,7 +185,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
 
   private void spawn(long id, Checkpoint saved) {
     UnaryOperator<RedoRecord> shared = it -> replayed.computeIfAbsent(it.lsn(), lsn -> it);
-    ActorRef<Segment.Input> actor =
+    ActorRef<SegmentInput> actor =
         getContext()
             .spawn(
                 SegmentLifecycle.start(host, store, id, saved, configuration, shared),
@@ -198,7 +195,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     segments.put(id, new Child(id, saved.group(), actor));
   }
 
-  private Behavior<Input> onEnded(Ended ended) {
+  private Behavior<StorageNodeInput> onEnded(Ended ended) {
     if (segments.remove(ended.segment()) != null
         && !SegmentLifecycle.isRemoved(ended.segment(), configuration)) {
       throw new IllegalStateException("segment " + ended.segment() + " has failed");
@@ -207,10 +204,10 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     return this;
   }
 
-  private Behavior<Input> end() {
+  private Behavior<StorageNodeInput> end() {
     // The supervisor would stop them in an order that no seed decides.
     segments.values().forEach(child -> getContext().stop(child.actor()));
-    host.network.unregister(NAME);
+    host.network.unregister(Host.STORAGE_NODE);
     host.segments.clear();
     disk.close();
     return this;

@@ -10,7 +10,7 @@ interface VolumeMessage extends KryoMessage {
 
   /** The envelope of all that goes to segments. */
   record ToStorage(long volume, String from, int group, long segment, Request request)
-      implements VolumeMessage, StorageNode.Input, Segment.Input, Bulk {
+      implements VolumeMessage, StorageNodeInput, SegmentInput, Bulk {
     /** In place of an id: each segment of the group on that node. */
     static final long ALL = 0;
 
@@ -106,7 +106,7 @@ interface VolumeMessage extends KryoMessage {
       implements ToManager {}
 
   /** To the writer or a replica. */
-  interface ToInstance extends VolumeMessage, Instance.Input {}
+  interface ToInstance extends VolumeMessage, InstanceInput {}
 
   /**
    * All records of the group up to {@code scl} are on this segment's disk.
@@ -187,7 +187,7 @@ interface VolumeMessage extends KryoMessage {
   record LossReported(long call, VolumeLoss loss) implements ToAdmin {}
 
   /** To the {@link Manager}. */
-  interface ToManager extends VolumeMessage, Manager.Input {}
+  interface ToManager extends VolumeMessage, ManagerInput {}
 
   /**
    * A node's heartbeat.

@@ -51,7 +51,7 @@ public final class VolumeNode {
           node.masters()
               .host(
                   MASTERS_ROLE,
-                  Manager.NAME,
+                  Host.MANAGER,
                   run -> Manager.create(host(node, settings, run.network()))));
       return new StandBy(
           new AdminClient(host(node, settings, node.network()), system::systemActorOf),
@@ -61,19 +61,19 @@ public final class VolumeNode {
 
   private final Host host;
   private final BufferPool pool;
-  private final ActorRef<Instance.Input> instance;
+  private final ActorRef<InstanceInput> instance;
 
   private final List<String> actors =
-      new ArrayList<>(List.of(Agent.NAME, Instance.NAME, StorageNode.NAME));
+      new ArrayList<>(List.of(Agent.NAME, Host.INSTANCE, Host.STORAGE_NODE));
 
   VolumeNode(Host host, Supplier<Store> store, Spawner spawner) {
     this.host = host;
     pool = new BufferPool(host, this::tellInstance);
-    instance = spawner.spawn(Instance.create(host, pool), Instance.NAME, Props.empty());
-    ActorRef<StorageNode.Input> storage =
+    instance = spawner.spawn(Instance.create(host, pool), Host.INSTANCE, Props.empty());
+    ActorRef<StorageNodeInput> storage =
         spawner.spawn(
             StorageNode.create(host, store),
-            StorageNode.NAME,
+            Host.STORAGE_NODE,
             DispatcherSelector.fromConfig(VolumeSettings.DISPATCHER));
     Runnable onConfiguration =
         () -> {
@@ -123,7 +123,7 @@ public final class VolumeNode {
         () -> masters.node(MASTERS_ROLE));
   }
 
-  private void tellInstance(Instance.Input input) {
+  private void tellInstance(InstanceInput input) {
     instance.tell(input);
   }
 

@@ -97,7 +97,7 @@ abstract sealed class Writer extends Instance {
     }
 
     @Override
-    Instance onInput(Input input) {
+    Instance onInput(InstanceInput input) {
       if (input instanceof Ack ack && ack.epoch() == epoch()) {
         if (outcome == null) {
           survey(copy -> copy.id() == ack.segment());
@@ -200,7 +200,7 @@ abstract sealed class Writer extends Instance {
     }
 
     @Override
-    final Instance onInput(Input input) {
+    final Instance onInput(InstanceInput input) {
       if (input == Signal.APPENDED) {
         log.append(pool.takeUnsent());
       } else if (input instanceof Ack ack && ack.epoch() == epoch()) {
@@ -306,7 +306,7 @@ abstract sealed class Writer extends Instance {
     }
 
     @Override
-    Instance onInput(Input input) {
+    Instance onInput(InstanceInput input) {
       return this;
     }
   }

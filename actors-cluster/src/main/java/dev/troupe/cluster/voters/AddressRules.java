@@ -2,7 +2,7 @@ package dev.troupe.cluster.voters;
 
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.raft.Configuration;
-import dev.troupe.raft.MemberControl;
+import dev.troupe.raft.MemberAddresses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ final class AddressRules {
     routes.replaceAll(
         (name, address) ->
             reports.stream().anyMatch(it -> it.address().equals(address) && !it.name().equals(name))
-                ? MemberControl.NOWHERE
+                ? MemberAddresses.NOWHERE
                 : address);
     return routes;
   }

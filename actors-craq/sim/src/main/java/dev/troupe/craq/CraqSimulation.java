@@ -79,7 +79,7 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
     TwoPaths paths = TwoPaths.begin(sim);
     JournalStalls stalls =
         new JournalStalls(
-                sim, List.of(CraqWorld.MANAGER), List.of(Manager.NAME), JournalStalls.SMALL_FLOOD)
+                sim, List.of(CraqWorld.MANAGER), List.of(Host.MANAGER), JournalStalls.SMALL_FLOOD)
             .begin();
     Cancellable operator = sim.events("operator", Duration.ofSeconds(2), () -> operate(world));
     sim.runFor(FAULTS);

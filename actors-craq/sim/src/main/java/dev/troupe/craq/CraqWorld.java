@@ -120,7 +120,7 @@ final class CraqWorld extends SimWorld {
             () -> Optional.of(MANAGER));
     meters.add(host.meters());
     if (name.equals(MANAGER)) {
-      root.spawn(Manager.create(host, any -> false, () -> servers.size() + 1), Manager.NAME);
+      root.spawn(Manager.create(host, any -> false, () -> servers.size() + 1), Host.MANAGER);
     }
     Supplier<Store> store = () -> stores.get(name).open(node, () -> onServerFailed(name));
     clients.put(name, CraqClient.start(host, store, root::spawn));

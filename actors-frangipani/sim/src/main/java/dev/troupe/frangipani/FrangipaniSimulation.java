@@ -1,7 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.lock.LockServer;
-import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.replicated.sim.SimulatedGroup;
 import dev.troupe.testkit.sim.CountedReport;
@@ -100,7 +100,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
         new JournalStalls(
                 sim,
                 SimulatedGroup.MEMBERS,
-                List.of(PetalManager.NAME, LockServer.NAME),
+                List.of(PetalMessage.MANAGER, LockServer.NAME),
                 JournalStalls.SMALL_FLOOD)
             .begin();
     DiskDamage damage = new DiskDamage(world);

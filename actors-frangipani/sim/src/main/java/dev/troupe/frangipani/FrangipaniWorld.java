@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.frangipani.lock.LockServer;
 import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMap;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -142,7 +143,7 @@ final class FrangipaniWorld extends SimWorld {
           if (servers.equals(List.of(name))) {
             context.spawn(
                 PetalManager.create(settings.petal(), world.network(), disks::size),
-                PetalManager.NAME);
+                PetalMessage.MANAGER);
             context.spawn(
                 LockServer.create(settings.lock(), world, Runnable::run, status -> {}),
                 LockServer.NAME);
@@ -150,7 +151,7 @@ final class FrangipaniWorld extends SimWorld {
             group.start(context, node);
             RaftSingleton.start(
                 context.getSystem(),
-                PetalManager.NAME,
+                PetalMessage.MANAGER,
                 run ->
                     PetalManager.create(
                         settings.petal(),

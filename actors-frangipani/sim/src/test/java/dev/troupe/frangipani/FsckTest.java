@@ -90,7 +90,7 @@ class FsckTest extends Scene {
 
   @Test
   void itLeavesADiskAloneThatALaterReleaseHasWritten() {
-    on("w1", fs -> fs.change("mark", tx -> FormatMark.raise(tx, Metadata.EXTENDED + 1)));
+    on("w1", fs -> fs.change("mark", tx -> tx.raiseFormat(Metadata.EXTENDED + 1)));
     sync("w1");
     assertThat(failure("w2", fs -> new Fsck(fs, blocks -> {}).repair())).isEqualTo(Reason.INVALID);
   }

@@ -15,7 +15,7 @@ import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.frangipani.lock.LockMessage.Unmount;
 import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.Leases;
-import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
 import dev.troupe.net.Address;
@@ -161,7 +161,7 @@ final class Clerks {
       fence = table.leases();
     }
     if (fenced.serial() < fence.serial()) {
-      world.broadcast(PetalManager.NAME, new Fence(self, fence));
+      world.broadcast(PetalMessage.MANAGER, new Fence(self, fence));
     }
     return events.isEmpty() ? assignments() : events;
   }

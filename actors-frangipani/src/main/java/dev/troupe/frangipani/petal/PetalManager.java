@@ -34,20 +34,15 @@ import org.slf4j.LoggerFactory;
  * Reads and writes of blocks do not need it.
  */
 @InternalApi
-public final class PetalManager extends GuardedMaster<PetalManager.Command, PetalMap, PetalMap> {
-  /** Its name in the network and in the journal. */
-  public static final String NAME = "petal-manager";
+public final class PetalManager extends GuardedMaster<ManagerCommand, PetalMap, PetalMap> {
 
-  /** What it accepts. */
-  public interface Command {}
-
-  private enum Tick implements Command {
+  private enum Tick implements ManagerCommand {
     INSTANCE
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(PetalManager.class);
 
-  private final TimerScheduler<Command> timers;
+  private final TimerScheduler<ManagerCommand> timers;
   private final PetalSettings settings;
   private final Network network;
   private final IntSupplier servers;
@@ -58,21 +53,26 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
   private ServersAhead ahead;
 
   private PetalManager(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
+      ActorContext<ManagerCommand> context,
+      TimerScheduler<ManagerCommand> timers,
       PetalSettings settings,
       Network network,
       IntSupplier servers,
       Predicate<String> leaves,
       Hints hints) {
-    super(context, Command.class, NAME, settings.heartbeat(), settings.downAfter());
+    super(
+        context,
+        ManagerCommand.class,
+        PetalMessage.MANAGER,
+        settings.heartbeat(),
+        settings.downAfter());
     this.timers = timers;
     this.settings = settings;
     this.network = network;
     this.servers = servers;
     this.leaves = leaves;
     this.hints = hints;
-    this.self = network.register(NAME, PetalMessage.class, context.getSelf());
+    this.self = network.register(PetalMessage.MANAGER, PetalMessage.class, context.getSelf());
   }
 
   /**
@@ -80,7 +80,7 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
    *
    * @param servers how many the cluster is meant to have, dead or alive: one alone keeps one copy
    */
-  public static Behavior<Command> create(
+  public static Behavior<ManagerCommand> create(
       PetalSettings settings, Network network, IntSupplier servers) {
     return create(settings, network, servers, node -> false);
   }
@@ -89,13 +89,13 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
    * The same; the servers of the nodes that {@code leaves} names hand their partitions to the
    * others, if those are enough.
    */
-  public static Behavior<Command> create(
+  public static Behavior<ManagerCommand> create(
       PetalSettings settings, Network network, IntSupplier servers, Predicate<String> leaves) {
     return create(settings, network, servers, leaves, Hints.NONE);
   }
 
   /** The same; it goes on sooner without a silent server that the cluster suspects too. */
-  public static Behavior<Command> create(
+  public static Behavior<ManagerCommand> create(
       PetalSettings settings,
       Network network,
       IntSupplier servers,
@@ -150,11 +150,11 @@ public final class PetalManager extends GuardedMaster<PetalManager.Command, Peta
   }
 
   @Override
-  public CommandHandler<Command, PetalMap, PetalMap> commandHandler() {
+  public CommandHandler<ManagerCommand, PetalMap, PetalMap> commandHandler() {
     return releasing(handlers());
   }
 
-  private CommandHandler<Command, PetalMap, PetalMap> handlers() {
+  private CommandHandler<ManagerCommand, PetalMap, PetalMap> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Tick.class, this::onTick)

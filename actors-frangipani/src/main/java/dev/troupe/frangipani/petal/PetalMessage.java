@@ -11,7 +11,11 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** What clients, servers and the manager tell each other. A {@link PetalMap} is a message, too. */
 @InternalApi
-public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalManager.Command {
+public interface PetalMessage extends KryoMessage, ServerCommand, ManagerCommand {
+
+  /** Its name in the network and in the journal. */
+  String MANAGER = "petal-manager";
+
   // Client and server.
 
   /** Any server answers with its map, if that is later. */

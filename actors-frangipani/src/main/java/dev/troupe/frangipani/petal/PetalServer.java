@@ -50,21 +50,18 @@ public final class PetalServer {
   /** How long a write waits for the other parts of its bundle, which may never come. */
   private static final Duration HOLD_LIMIT = Duration.ofMillis(5);
 
-  /** What it accepts. */
-  public interface Command {}
-
-  private enum Timer implements Command {
+  private enum Timer implements ServerCommand {
     TICK,
     RELEASE,
     OPEN
   }
 
-  private record FromDisk(Runnable callback) implements Command {}
+  private record FromDisk(Runnable callback) implements ServerCommand {}
 
-  private record DiskFailed(Exception cause) implements Command {}
+  private record DiskFailed(Exception cause) implements ServerCommand {}
 
-  private final ActorContext<Command> context;
-  private final TimerScheduler<Command> timers;
+  private final ActorContext<ServerCommand> context;
+  private final TimerScheduler<ServerCommand> timers;
   private final PetalSettings settings;
   private final NodeWorld world;
   private final BlockStore.Opener store;
@@ -91,8 +88,8 @@ public final class PetalServer {
   private long managerProblemTicks;
 
   private PetalServer(
-      ActorContext<Command> context,
-      TimerScheduler<Command> timers,
+      ActorContext<ServerCommand> context,
+      TimerScheduler<ServerCommand> timers,
       PetalSettings settings,
       NodeWorld world,
       BlockStore.Opener store,
@@ -113,7 +110,7 @@ public final class PetalServer {
    * @param world the manager runs on one of its nodes
    * @param watcher hears at each heartbeat how the server stands; it must not block
    */
-  public static Behavior<Command> create(
+  public static Behavior<ServerCommand> create(
       PetalSettings settings,
       NodeWorld world,
       BlockStore.Opener store,
@@ -127,8 +124,8 @@ public final class PetalServer {
         });
   }
 
-  private Behavior<Command> opening() {
-    ActorRef<Command> actor = context.getSelf();
+  private Behavior<ServerCommand> opening() {
+    ActorRef<ServerCommand> actor = context.getSelf();
     Executor thread =
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER));
     disk =
@@ -155,7 +152,7 @@ public final class PetalServer {
         .build();
   }
 
-  private Behavior<Command> serving() {
+  private Behavior<ServerCommand> serving() {
     ticksSinceDisk = 0;
     begin(PetalMap.NONE);
     return withDisk()
@@ -166,7 +163,7 @@ public final class PetalServer {
         .build();
   }
 
-  private Behavior<Command> failed(DiskFailed failed) {
+  private Behavior<ServerCommand> failed(DiskFailed failed) {
     disk.close();
     String cause = String.valueOf(failed.cause().getMessage());
     if (!cause.equals(failure)) {
@@ -183,13 +180,13 @@ public final class PetalServer {
         message -> message == Timer.OPEN ? opening() : Behaviors.same());
   }
 
-  private BehaviorBuilder<Command> withDisk() {
-    return Behaviors.receive(Command.class)
+  private BehaviorBuilder<ServerCommand> withDisk() {
+    return Behaviors.receive(ServerCommand.class)
         .onMessage(DiskFailed.class, this::failed)
         .onSignal(PostStop.class, stop -> stay(disk::close));
   }
 
-  private static Behavior<Command> stay(Runnable work) {
+  private static Behavior<ServerCommand> stay(Runnable work) {
     work.run();
     return Behaviors.same();
   }
@@ -215,7 +212,7 @@ public final class PetalServer {
 
   private void adopt(PetalMap later) {
     if (later.snapshots().generation() < opened.generation()) {
-      world.broadcast(PetalManager.NAME, new HasGeneration(opened.generation()));
+      world.broadcast(PetalMessage.MANAGER, new HasGeneration(opened.generation()));
       return;
     }
     assignment.end(later);
@@ -296,7 +293,7 @@ public final class PetalServer {
     told = heartbeat;
     toldNodes = nodes;
     for (Address node : nodes) {
-      world.network().sendWithBeat(node.of(PetalManager.NAME), heartbeat, slack);
+      world.network().sendWithBeat(node.of(PetalMessage.MANAGER), heartbeat, slack);
     }
   }
 

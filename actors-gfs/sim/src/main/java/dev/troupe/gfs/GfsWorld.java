@@ -108,8 +108,7 @@ final class GfsWorld implements AutoCloseable {
   }
 
   /**
-   * @param incarnationSize whether the network and the disks take pieces and chunks of the default
-   *     sizes
+   * @param lifeSize whether the network and the disks take pieces and chunks of the default sizes
    */
   GfsWorld(
       long seed,
@@ -117,13 +116,13 @@ final class GfsWorld implements AutoCloseable {
       List<String> users,
       String replay,
       String settings,
-      boolean incarnationSize) {
-    diskBytes = incarnationSize ? 1L << 30 : DISK_BYTES;
+      boolean lifeSize) {
+    diskBytes = lifeSize ? 1L << 30 : DISK_BYTES;
     SimSettings usual = SimSettings.defaults();
     sim =
         Sim.seeded(
             seed,
-            (incarnationSize ? usual.withMaxMessageBytes(2 * GfsLimits.PIECE) : usual)
+            (lifeSize ? usual.withMaxMessageBytes(2 * GfsLimits.PIECE) : usual)
                 .withNodeConfig(SETTINGS + (hasPacks(seed) ? SimPackers.SETTINGS : "") + settings)
                 .withReplayHint(replay));
     watch = new ProtocolWatch(sim);

@@ -28,7 +28,7 @@ final class FailureWatch {
    * As {@link Raft#supervised}, with this watch between the member and its supervisor. That logs
    * nothing: a failure is an injected fault, or fails the run.
    */
-  Behavior<RaftNode.Command> supervised(RaftSetup setup, RaftSettings settings) {
+  Behavior<MemberProtocol.Command> supervised(RaftSetup setup, RaftSettings settings) {
     return Behaviors.supervise(
             Behaviors.intercept(() -> new Interceptor(setup.self()), RaftNode.create(setup)))
         .onFailure(
@@ -45,40 +45,42 @@ final class FailureWatch {
   }
 
   private static boolean isExcused(Throwable failure) {
-    return failure instanceof RaftNode.StorageFailed
+    return failure instanceof MemberProtocol.StorageFailed
         || failure instanceof IOException
         || failure instanceof StopsForGood
         || (failure.getCause() != null && isExcused(failure.getCause()));
   }
 
-  private final class Interceptor extends BehaviorInterceptor<RaftNode.Command, RaftNode.Command> {
+  private final class Interceptor
+      extends BehaviorInterceptor<MemberProtocol.Command, MemberProtocol.Command> {
     private final String member;
 
     Interceptor(String member) {
-      super(RaftNode.Command.class);
+      super(MemberProtocol.Command.class);
       this.member = member;
     }
 
     @Override
-    public Behavior<RaftNode.Command> aroundReceive(
-        TypedActorContext<RaftNode.Command> context,
-        RaftNode.Command message,
-        ReceiveTarget<RaftNode.Command> target) {
+    public Behavior<MemberProtocol.Command> aroundReceive(
+        TypedActorContext<MemberProtocol.Command> context,
+        MemberProtocol.Command message,
+        ReceiveTarget<MemberProtocol.Command> target) {
       return watched(() -> target.apply(context, message));
     }
 
     @Override
-    public Behavior<RaftNode.Command> aroundSignal(
-        TypedActorContext<RaftNode.Command> context,
+    public Behavior<MemberProtocol.Command> aroundSignal(
+        TypedActorContext<MemberProtocol.Command> context,
         Signal signal,
-        SignalTarget<RaftNode.Command> target) {
+        SignalTarget<MemberProtocol.Command> target) {
       if (signal instanceof ChildFailed child) { // the member takes any such end for its disk's
         failed("the " + child.getRef().path().name() + " of " + member, child.getCause());
       }
       return watched(() -> target.apply(context, signal));
     }
 
-    private Behavior<RaftNode.Command> watched(Supplier<Behavior<RaftNode.Command>> step) {
+    private Behavior<MemberProtocol.Command> watched(
+        Supplier<Behavior<MemberProtocol.Command>> step) {
       try {
         return step.get();
       } catch (RuntimeException failure) {

@@ -119,7 +119,7 @@ final class RaftWorld implements AutoCloseable {
 
   /** Something asked of a node's member by an operator, and what to do with its reply. */
   private record AdminAsk(
-      Function<ActorRef<GroupAdmin.Reply>, RaftNode.Command> question,
+      Function<ActorRef<GroupAdmin.Reply>, MemberProtocol.Command> question,
       Consumer<GroupAdmin.Reply> onReply) {}
 
   /** A node's member is to write a snapshot of what it has applied, though its log is short. */
@@ -149,7 +149,7 @@ final class RaftWorld implements AutoCloseable {
           SnapshotFiles snapshots = new SimSnapshots(world.files());
           properties.written().areIn(snapshots, world.nodeName());
           ClientBounds bounds = new ClientBounds(settings.client());
-          ActorRef<RaftClient.Command> client =
+          ActorRef<ClientCommand> client =
               context.spawn(
                   RaftClient.create(
                       new ClientSetup(
@@ -170,7 +170,7 @@ final class RaftWorld implements AutoCloseable {
                   parts.maker(world.nodeName()),
                   client,
                   exercise);
-          ActorRef<RaftNode.Command> member =
+          ActorRef<MemberProtocol.Command> member =
               context.spawn(
                   reads.receiving(world.nodeName(), failures.supervised(setup, settings)),
                   "member");
@@ -205,7 +205,7 @@ final class RaftWorld implements AutoCloseable {
                     return Behaviors.same();
                   })
               .onMessage(
-                  RaftNode.Command.class, // a test proposes by itself
+                  MemberProtocol.Command.class, // a test proposes by itself
                   command -> {
                     member.tell(command);
                     return Behaviors.same();
@@ -283,14 +283,14 @@ final class RaftWorld implements AutoCloseable {
 
   /** Asks the member of the latest leader's node to change who is in the group. */
   Told change(Configuration target) {
-    return admin(replyTo -> new GroupAdmin.ChangeMembers(target, replyTo));
+    return admin(replyTo -> new AdminMessage.ChangeMembers(target, replyTo));
   }
 
   Told transfer(String target) {
-    return admin(replyTo -> new GroupAdmin.TransferLeadership(Optional.of(target), replyTo));
+    return admin(replyTo -> new AdminMessage.TransferLeadership(Optional.of(target), replyTo));
   }
 
-  private Told admin(Function<ActorRef<GroupAdmin.Reply>, RaftNode.Command> question) {
+  private Told admin(Function<ActorRef<GroupAdmin.Reply>, MemberProtocol.Command> question) {
     Told told = new Told();
     sim.node(properties.lastLeader()).tell(new AdminAsk(question, reply -> told.reply = reply));
     return told;

@@ -63,15 +63,16 @@ final class ReadWatch {
   }
 
   /** The same member, which is seen to receive. */
-  Behavior<RaftNode.Command> receiving(String node, Behavior<RaftNode.Command> member) {
+  Behavior<MemberProtocol.Command> receiving(String node, Behavior<MemberProtocol.Command> member) {
     return Behaviors.intercept(
         () ->
-            new BehaviorInterceptor<RaftNode.Command, RaftNode.Command>(RaftNode.Command.class) {
+            new BehaviorInterceptor<MemberProtocol.Command, MemberProtocol.Command>(
+                MemberProtocol.Command.class) {
               @Override
-              public Behavior<RaftNode.Command> aroundReceive(
-                  TypedActorContext<RaftNode.Command> context,
-                  RaftNode.Command message,
-                  ReceiveTarget<RaftNode.Command> target) {
+              public Behavior<MemberProtocol.Command> aroundReceive(
+                  TypedActorContext<MemberProtocol.Command> context,
+                  MemberProtocol.Command message,
+                  ReceiveTarget<MemberProtocol.Command> target) {
                 onReceived(node, message);
                 return target.apply(context, message);
               }
@@ -79,7 +80,7 @@ final class ReadWatch {
         member);
   }
 
-  private void onReceived(String node, RaftNode.Command message) {
+  private void onReceived(String node, MemberProtocol.Command message) {
     if (message instanceof ClientMessage.Read read) {
       Batch batch = new Batch(node, read.client(), read.incarnation(), read.batch());
       asked.put(batch, new Asked(leads.test(node), heard.getOrDefault(node, 0L)));

@@ -26,7 +26,7 @@ record SimulatedBeat(String group, ActorRef<SharedBeat.Command> beat, RaftNetwor
           }
 
           @Override
-          public void toMember(String group, RaftNode.Command message) {
+          public void toMember(String group, MemberProtocol.Command message) {
             member.tell(message, org.apache.pekko.actor.ActorRef.noSender());
           }
         };

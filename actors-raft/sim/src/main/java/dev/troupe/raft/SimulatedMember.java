@@ -73,7 +73,7 @@ public final class SimulatedMember {
     ClientSetup ofClient =
         new ClientSetup(
             spec.group(), spec.self(), settings, clock(world), world.random(), network, bounds);
-    ActorRef<RaftClient.Command> client =
+    ActorRef<ClientCommand> client =
         system.systemActorOf(RaftClient.create(ofClient), prefix + "client", Props.empty());
     RaftSetup setup =
         new RaftSetup(
@@ -89,7 +89,7 @@ public final class SimulatedMember {
             client,
             new WatchedMember(
                 new NoticePublisher(system, spec.group(), () -> {}, () -> {}, () -> {}), watcher));
-    ActorRef<RaftNode.Command> member =
+    ActorRef<MemberProtocol.Command> member =
         system.systemActorOf(Raft.supervised(setup, settings), prefix + "member", Props.empty());
     world.network().register(prefix + "member", member);
     world.network().register(prefix + "client", client);

@@ -141,7 +141,7 @@ final class FolderWorld implements AutoCloseable {
 
   private boolean isSettled(RaftState state) {
     return state.configurationIndex() > 0
-        && (state.groupId() != GroupIdRules.NONE) == hasGroupIds
+        && (state.groupId() != Entry.NO_GROUP_ID) == hasGroupIds
         && names.stream().allMatch(it -> state.knows(it, judge.states.get(it).storage()));
   }
 
@@ -171,7 +171,7 @@ final class FolderWorld implements AutoCloseable {
     ClientBounds bounds = new ClientBounds(settings.client());
     ClientSetup ofClient =
         new ClientSetup("g", name, settings, clock, node.random(), network, bounds);
-    ActorRef<RaftClient.Command> client = context.spawn(RaftClient.create(ofClient), "client");
+    ActorRef<ClientCommand> client = context.spawn(RaftClient.create(ofClient), "client");
     RaftSetup setup =
         new RaftSetup(
             folder(name),

@@ -30,7 +30,7 @@ class LeadershipTransferTest {
     group.follow();
     next = group.letLead() + 1;
     group.sim.runFor(A_WHILE);
-    group.handOver(new GroupAdmin.TransferLeadership(Optional.of("n2"), operator.getRef()));
+    group.handOver(new AdminMessage.TransferLeadership(Optional.of("n2"), operator.getRef()));
     group.await("n2", RaftMessage.TimeoutNow.class);
     assertThat(operator.hasMessages()).isFalse();
   }

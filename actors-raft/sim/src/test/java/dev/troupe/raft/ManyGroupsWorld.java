@@ -53,7 +53,7 @@ final class ManyGroupsWorld implements AutoCloseable {
     return Behaviors.<Object>setup(
         context -> {
           RaftSettings settings = RaftSettings.of(context.getSystem().settings().config());
-          Map<String, ActorRef<RaftNode.Command>> members = new TreeMap<>();
+          Map<String, ActorRef<MemberProtocol.Command>> members = new TreeMap<>();
           Duration interval = settings.heartbeatInterval();
           TimerWheel wheel = new TimerWheel(RaftWorld.clock(world), interval);
           ActorRef<HeartbeatHub.Command> hub =
@@ -63,7 +63,7 @@ final class ManyGroupsWorld implements AutoCloseable {
                   "hub");
           world.network().register("hub", hub);
           for (String group : groups) {
-            BiFunction<RaftNode.Timeout, Duration, Runnable> remind =
+            BiFunction<MemberProtocol.Timeout, Duration, Runnable> remind =
                 (message, after) ->
                     wheel.add(
                         members.get(group),
@@ -77,7 +77,9 @@ final class ManyGroupsWorld implements AutoCloseable {
   }
 
   private HeartbeatHub.Links links(
-      SimNodeContext world, Map<String, ActorRef<RaftNode.Command>> members, TimerWheel wheel) {
+      SimNodeContext world,
+      Map<String, ActorRef<MemberProtocol.Command>> members,
+      TimerWheel wheel) {
     return new HeartbeatHub.Links() {
       @Override
       public void toPeer(String peer, HeartbeatHub.Bundle bundle) {
@@ -87,7 +89,7 @@ final class ManyGroupsWorld implements AutoCloseable {
       }
 
       @Override
-      public void toMember(String group, RaftNode.Command message) {
+      public void toMember(String group, MemberProtocol.Command message) {
         members.get(group).tell(message);
       }
 
@@ -98,18 +100,18 @@ final class ManyGroupsWorld implements AutoCloseable {
     };
   }
 
-  private ActorRef<RaftNode.Command> start(
+  private ActorRef<MemberProtocol.Command> start(
       ActorContext<Object> context,
       SimNodeContext world,
       RaftSettings settings,
       String group,
       ActorRef<HeartbeatHub.Command> hub,
-      BiFunction<RaftNode.Timeout, Duration, Runnable> remind) {
+      BiFunction<MemberProtocol.Timeout, Duration, Runnable> remind) {
     String self = world.nodeName();
     RaftNetwork network = network(world, group, hub, remind);
     RaftClock clock = RaftWorld.clock(world);
     ClientBounds bounds = new ClientBounds(settings.client());
-    ActorRef<RaftClient.Command> client =
+    ActorRef<ClientCommand> client =
         context.spawn(
             RaftClient.create(
                 new ClientSetup(group, self, settings, clock, world.random(), network, bounds)),
@@ -127,7 +129,7 @@ final class ManyGroupsWorld implements AutoCloseable {
             AppendStore::new,
             client,
             properties.get(group));
-    ActorRef<RaftNode.Command> member =
+    ActorRef<MemberProtocol.Command> member =
         context.spawn(Raft.supervised(setup, settings), group + "-member");
     world.network().register(group + "-member", member);
     world.network().register(group + "-client", client);
@@ -139,7 +141,7 @@ final class ManyGroupsWorld implements AutoCloseable {
       SimNodeContext world,
       String group,
       ActorRef<HeartbeatHub.Command> hub,
-      BiFunction<RaftNode.Timeout, Duration, Runnable> remind) {
+      BiFunction<MemberProtocol.Timeout, Duration, Runnable> remind) {
     return new RaftNetwork() {
       @Override
       public void toMember(String node, Object message) {
@@ -158,7 +160,7 @@ final class ManyGroupsWorld implements AutoCloseable {
 
       @Override
       public Optional<Runnable> remind(Object message, Duration after) {
-        return Optional.of(remind.apply((RaftNode.Timeout) message, after));
+        return Optional.of(remind.apply((MemberProtocol.Timeout) message, after));
       }
 
       @Override

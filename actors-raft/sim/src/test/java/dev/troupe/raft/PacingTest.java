@@ -143,7 +143,7 @@ class PacingTest {
     write(SOON);
 
     group.handOver(
-        new GroupAdmin.TransferLeadership(Optional.of("n3"), group.real().system().ignoreRef()));
+        new AdminMessage.TransferLeadership(Optional.of("n3"), group.real().system().ignoreRef()));
     group.sim.runFor(SOON);
 
     assertThat(group.received("n3", RaftMessage.TimeoutNow.class)).isNotEmpty();

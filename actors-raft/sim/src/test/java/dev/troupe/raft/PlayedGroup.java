@@ -44,8 +44,8 @@ final class PlayedGroup implements AutoCloseable {
   private final Supplier<StateMachine> machine;
   private final UnaryOperator<SnapshotFiles> files;
   private final Function<SimNodeContext, RaftNetwork> network;
-  private ActorRef<RaftNode.Command> member;
-  private ActorRef<RaftClient.Command> client;
+  private ActorRef<MemberProtocol.Command> member;
+  private ActorRef<ClientCommand> client;
   private ClientBounds bounds;
   private RaftClock clock;
   private Set<String> accepting = Set.of();
@@ -223,7 +223,7 @@ final class PlayedGroup implements AutoCloseable {
   }
 
   /** Hands a message to n1 at once, past the network; for what must come at a certain moment. */
-  void handOver(RaftNode.Command message) {
+  void handOver(MemberProtocol.Command message) {
     member.tell(message);
   }
 

@@ -78,8 +78,11 @@ class ReplayTest {
 
   private static List<RaftStatus> watch(RaftWorld world, List<SimNode> nodes) {
     List<RaftStatus> seen = new ArrayList<>();
-    Role.Task check =
-        role -> seen.add(role.me.status(role.name(), role.leader(), Optional.empty()));
+    MemberControl.Request check =
+        role -> {
+          seen.add(role.me.status(role.name(), role.leader(), Optional.empty()));
+          return role;
+        };
     world.every(Duration.ofMillis(20), () -> nodes.forEach(node -> node.tell(check)));
     world.sim.runFor(Duration.ofSeconds(8));
     return seen;

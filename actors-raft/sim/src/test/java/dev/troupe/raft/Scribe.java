@@ -19,7 +19,7 @@ final class Scribe {
   /**
    * @param done called once all is on disk
    */
-  static Behavior<RaftNode.Command> create(
+  static Behavior<MemberProtocol.Command> create(
       String persistenceId, List<RaftEvent> events, Runnable done) {
     return create(persistenceId, recovered -> events, done);
   }
@@ -28,7 +28,7 @@ final class Scribe {
    * @param events to be written, at least one, by the state that was there before
    * @param done called once all is on disk
    */
-  static Behavior<RaftNode.Command> create(
+  static Behavior<MemberProtocol.Command> create(
       String persistenceId, Function<RaftState, List<RaftEvent>> events, Runnable done) {
     return Behaviors.setup(
         context -> {
@@ -39,7 +39,7 @@ final class Scribe {
                   RaftStorage.props(
                       Parent.of(context.getSelf()), persistenceId, settings.storage()),
                   "storage");
-          return Behaviors.receive(RaftNode.Command.class)
+          return Behaviors.receive(MemberProtocol.Command.class)
               .onMessage(
                   Parent.OfLife.class,
                   told -> {

@@ -98,8 +98,8 @@ final class Script implements AutoCloseable {
       case "nodes" -> nodes(rest);
       case "elect" -> elect(rest.get(0), rest.subList(2, rest.size()));
       case "timeout" -> timeout(rest.get(0));
-      case "heartbeat" -> world.hand(rest.get(0), RaftNode.Timeout.HEARTBEAT);
-      case "late" -> world.hand(rest.get(0), RaftNode.Timeout.ROUND);
+      case "heartbeat" -> world.hand(rest.get(0), MemberProtocol.Timeout.HEARTBEAT);
+      case "late" -> world.hand(rest.get(0), MemberProtocol.Timeout.ROUND);
       case "pass" ->
           nodesOr(rest.subList(1, rest.size()))
               .forEach(node -> world.pass(node, Double.parseDouble(rest.get(0))));
@@ -171,12 +171,12 @@ final class Script implements AutoCloseable {
   private void timeout(String node) {
     world.pass(node, 1.1);
     if (!world.follows(node)) {
-      world.hand(node, RaftNode.Timeout.ELECTION);
+      world.hand(node, MemberProtocol.Timeout.ELECTION);
       return;
     }
-    world.hand(node, RaftNode.Timeout.SILENCE);
+    world.hand(node, MemberProtocol.Timeout.SILENCE);
     if (world.follows(node)) { // clocks pass in leaps: by its own the timer was late
-      world.hand(node, RaftNode.Timeout.SILENCE);
+      world.hand(node, MemberProtocol.Timeout.SILENCE);
     }
   }
 
@@ -223,12 +223,12 @@ final class Script implements AutoCloseable {
   private void change(String node, List<String> voters) {
     Configuration target = RaftWorld.voters(voters.toArray(String[]::new));
     operator.getAllReceived();
-    world.hand(node, new GroupAdmin.ChangeMembers(target, operator.getRef()));
+    world.hand(node, new AdminMessage.ChangeMembers(target, operator.getRef()));
   }
 
   private void transfer(String node, String to) {
     operator.getAllReceived();
-    world.hand(node, new GroupAdmin.TransferLeadership(Optional.of(to), operator.getRef()));
+    world.hand(node, new AdminMessage.TransferLeadership(Optional.of(to), operator.getRef()));
   }
 
   // ---- messages
@@ -279,7 +279,7 @@ final class Script implements AutoCloseable {
 
   private void probation(String leader) {
     for (int round = 0; round < Probation.ROUNDS; round++) {
-      world.hand(leader, RaftNode.Timeout.HEARTBEAT);
+      world.hand(leader, MemberProtocol.Timeout.HEARTBEAT);
       settle(nodesOr(List.of()), message -> true);
     }
   }

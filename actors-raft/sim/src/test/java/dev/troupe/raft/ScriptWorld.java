@@ -102,10 +102,10 @@ final class ScriptWorld implements AutoCloseable {
   }
 
   private Behavior<?> root(SimNodeContext world) {
-    return Behaviors.<RaftNode.Command>setup(
+    return Behaviors.<MemberProtocol.Command>setup(
         context -> {
           RaftSettings settings = RaftSettings.of(context.getSystem().settings().config());
-          ActorRef<RaftNode.Command> member =
+          ActorRef<MemberProtocol.Command> member =
               context.spawn(Raft.supervised(setup(context, world, settings), settings), "member");
           return Behaviors.receiveMessage(
               message -> {
@@ -116,7 +116,7 @@ final class ScriptWorld implements AutoCloseable {
   }
 
   private RaftSetup setup(
-      ActorContext<RaftNode.Command> context, SimNodeContext world, RaftSettings settings) {
+      ActorContext<MemberProtocol.Command> context, SimNodeContext world, RaftSettings settings) {
     String self = world.nodeName();
     return new RaftSetup(
         "g",
@@ -130,7 +130,7 @@ final class ScriptWorld implements AutoCloseable {
         network(self),
         new SimSnapshots(world.files()),
         AppendStore::new,
-        context.spawn(Behaviors.<RaftNode.RoleChanged>ignore(), "client"),
+        context.spawn(Behaviors.<MemberProtocol.RoleChanged>ignore(), "client"),
         watch);
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SpeculatorTest {
   private static final long DUE = 15;
 
-  private final TestInbox<RaftNode.Command> member = TestInbox.create();
+  private final TestInbox<MemberProtocol.Command> member = TestInbox.create();
   private final BehaviorTestKit<Speculate> applier = applier();
 
   @Test

@@ -17,7 +17,7 @@ final class SimClient implements Ports.Socket {
   private final long number;
   private final String node;
   private final int incarnation;
-  private final ActorRef<Gateway.Input> gateway;
+  private final ActorRef<GatewayInput> gateway;
   private final Deque<Request> unanswered = new ArrayDeque<>();
   private final StringBuilder text = new StringBuilder();
   private int taken;
@@ -74,7 +74,7 @@ final class SimClient implements Ports.Socket {
     tell(new Gateway.FromClient(packet));
   }
 
-  private void tell(Gateway.Input message) {
+  private void tell(GatewayInput message) {
     if (isOpen()) {
       gateway.tell(message);
     }

@@ -66,7 +66,7 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
       sim.every(Duration.ofMillis(200), () -> startIfLost(world));
       JournalStalls stalls =
           new JournalStalls(
-              sim, List.of(VmWorld.ARBITER), List.of(Arbiter.NAME), JournalStalls.SMALL_FLOOD);
+              sim, List.of(VmWorld.ARBITER), List.of(Host.ARBITER), JournalStalls.SMALL_FLOOD);
       if (withStalls) {
         stalls.begin();
         sim.schedule(FAULTS, stalls::stop);

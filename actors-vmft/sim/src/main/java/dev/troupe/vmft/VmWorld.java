@@ -74,7 +74,7 @@ final class VmWorld extends SimWorld {
   final Set<String> tooSmall = new HashSet<>();
 
   private final Map<String, NodeGuests> guests = new HashMap<>();
-  private final Map<String, ActorRef<Gateway.Input>> gateways = new HashMap<>();
+  private final Map<String, ActorRef<GatewayInput>> gateways = new HashMap<>();
 
   private final List<WatchedMachine> machines = new ArrayList<>();
   private final Map<String, Integer> orderlyStops = new HashMap<>();
@@ -114,7 +114,7 @@ final class VmWorld extends SimWorld {
 
     guests.put(name, new NodeGuests(host, root::spawn));
     if (name.equals(ARBITER)) {
-      root.spawn(Arbiter.create(host, any -> false), Arbiter.NAME);
+      root.spawn(Arbiter.create(host, any -> false), Host.ARBITER);
     } else {
       try {
         guests
@@ -207,7 +207,7 @@ final class VmWorld extends SimWorld {
   }
 
   /** The open port of a node that is up. */
-  Optional<ActorRef<Gateway.Input>> gateway(String node) {
+  Optional<ActorRef<GatewayInput>> gateway(String node) {
     return Optional.ofNullable(gateways.get(incarnation(node)))
         .filter(open -> sim.node(node).isUp());
   }

@@ -22,7 +22,7 @@ final class SessionJudge {
   private static final long LATE_TICK = 550 * MILLI;
 
   /** What passes beyond this without a commit is an outage, and counts against no session. */
-  private static final long TIMEOUT = 1_500 * MILLI;
+  private static final long PATIENCE = 1_500 * MILLI;
 
   /** How late an end may be, besides an eighth of the timeout. */
   private static final long LATENESS = 1_500 * MILLI;
@@ -30,7 +30,7 @@ final class SessionJudge {
   /** What a member of a calm run may take to pass on that it has heard a client. */
   private static final long PASSING_ON = 300 * MILLI;
 
-  private static final class Incarnation {
+  private static final class Life {
     final long id;
     final long timeout;
     final NavigableSet<Long> heard = new TreeSet<>();
@@ -67,8 +67,8 @@ final class SessionJudge {
   private record Outage(long from, long to) {}
 
   private final ZooKeeperWorld world;
-  private final Map<Long, Incarnation> all = new HashMap<>();
-  private final Map<Long, Incarnation> living = new LinkedHashMap<>();
+  private final Map<Long, Life> all = new HashMap<>();
+  private final Map<Long, Life> living = new LinkedHashMap<>();
   private final List<Outage> outages = new ArrayList<>();
   private long logTime;
   private long lastTick;
@@ -78,17 +78,17 @@ final class SessionJudge {
     this.world = world;
   }
 
-  boolean incarnations(long session) {
+  boolean lives(long session) {
     return living.containsKey(session);
   }
 
-  boolean noneIncarnations() {
+  boolean noneLives() {
     return living.isEmpty();
   }
 
   /** Whether the session lives, and the log has given it to no other connection since. */
   boolean isNewest(SimLink link) {
-    return incarnations(link.session) && living.get(link.session).link == link;
+    return lives(link.session) && living.get(link.session).link == link;
   }
 
   /**
@@ -99,7 +99,7 @@ final class SessionJudge {
     return world.faultMix == ZooKeeperWorld.FaultMix.STORM ? timeout / 12 : 0;
   }
 
-  /** Each member says so, and each of its incarnations. */
+  /** Each member says so, and each of its lives. */
   void newLeader(long millis) {
     if (millis * MILLI >= logTime) {
       renewAll(millis);
@@ -107,7 +107,7 @@ final class SessionJudge {
   }
 
   private void renewAll(long millis) {
-    living.values().forEach(incarnation -> incarnation.renewInLog(millis * MILLI));
+    living.values().forEach(life -> life.renewInLog(millis * MILLI));
   }
 
   void ticked() {
@@ -116,14 +116,14 @@ final class SessionJudge {
     if (gap > TICK_GAP) {
       renewAll(logTime / MILLI);
     } else if (gap > LATE_TICK) {
-      living.values().forEach(incarnation -> incarnation.excused += gap);
+      living.values().forEach(life -> life.excused += gap);
     }
   }
 
   void advanceTo(long millis) {
     logTime = millis * MILLI;
-    if (world.now() - lastCommit > TIMEOUT) {
-      outages.add(new Outage(lastCommit + TIMEOUT, world.now()));
+    if (world.now() - lastCommit > PATIENCE) {
+      outages.add(new Outage(lastCommit + PATIENCE, world.now()));
     }
     lastCommit = world.now();
   }
@@ -132,16 +132,15 @@ final class SessionJudge {
     long wanted = link.handshake.session();
     if (wanted == 0) {
       world.require(!all.containsKey(session), "a session's number is new", link::toString);
-      lastTick = noneIncarnations() ? logTime : lastTick; // none was due
-      all.put(session, new Incarnation(session, link.handshake.timeoutMillis() * MILLI));
+      lastTick = noneLives() ? logTime : lastTick; // none was due
+      all.put(session, new Life(session, link.handshake.timeoutMillis() * MILLI));
       living.put(session, all.get(session));
     } else if (world.require(
-        wanted == session && incarnations(session), "an ended session stays so", link::toString)) {
-      Incarnation incarnation = living.get(session);
+        wanted == session && lives(session), "an ended session stays so", link::toString)) {
+      Life life = living.get(session);
       world.count(Reached.SESSIONS_MOVED);
       world.countIf(
-          outagesSince(incarnation.renewed) > 0
-              && world.now() - incarnation.renewed > incarnation.timeout,
+          outagesSince(life.renewed) > 0 && world.now() - life.renewed > life.timeout,
           Reached.SESSIONS_THAT_OUTLIVED_AN_OUTAGE);
     } else {
       return;
@@ -153,23 +152,23 @@ final class SessionJudge {
   }
 
   void renewed(long session, long proposed) {
-    Incarnation incarnation = living.get(session);
-    if (incarnation != null) {
-      incarnation.renewed = Math.max(incarnation.renewed, proposed);
-      incarnation.renewInLog(logTime);
+    Life life = living.get(session);
+    if (life != null) {
+      life.renewed = Math.max(life.renewed, proposed);
+      life.renewInLog(logTime);
     }
   }
 
   void wrote(SimLink link, Request.Write write, long proposed) {
-    Incarnation incarnation = living.get(link.session);
-    if (!world.require(incarnation != null, "an ended session writes nothing", link::toString)) {
+    Life life = living.get(link.session);
+    if (!world.require(life != null, "an ended session writes nothing", link::toString)) {
       return;
     }
     world.require(
-        link.number >= incarnation.lastWriter && incarnation.link == link,
+        link.number >= life.lastWriter && life.link == link,
         "no write of an old connection follows a newer connection",
-        () -> link + " executes " + TraceText.of(write) + " behind " + incarnation.link);
-    incarnation.lastWriter = link.number;
+        () -> link + " executes " + TraceText.of(write) + " behind " + life.link);
+    life.lastWriter = link.number;
     renewed(link.session, proposed);
     if (write instanceof Request.CloseSession) {
       living.remove(link.session);
@@ -186,83 +185,79 @@ final class SessionJudge {
 
   /** A member sends replies, as it has decided at this time. */
   void answered(SimLink link, long decided) {
-    Incarnation incarnation = all.get(link.session);
-    if (incarnation != null) {
-      incarnation.believedUntil =
-          Math.max(incarnation.believedUntil, decided + incarnation.timeout * 2 / 3);
-      requireNoFalseBelief(incarnation);
+    Life life = all.get(link.session);
+    if (life != null) {
+      life.believedUntil = Math.max(life.believedUntil, decided + life.timeout * 2 / 3);
+      requireNoFalseBelief(life);
     }
   }
 
   /** A member ends a connection that its client still wants. */
   void dropped(SimLink link) {
     if (world.faultMix == ZooKeeperWorld.FaultMix.CALM && isNewest(link)) {
-      Incarnation incarnation = living.get(link.session);
+      Life life = living.get(link.session);
       world.require(
-          world.now() - incarnation.heard.last() > incarnation.timeout,
+          world.now() - life.heard.last() > life.timeout,
           "a member that is well keeps the connection of a client that is well",
           link::toString);
     }
   }
 
   void expired(long session) {
-    Incarnation incarnation = living.remove(session);
-    if (!world.require(incarnation != null, "a session ends once", () -> "session " + session)) {
+    Life life = living.remove(session);
+    if (!world.require(life != null, "a session ends once", () -> "session " + session)) {
       return;
     }
-    world.sim.trace("EXPIRED the session of " + incarnation.link);
+    world.sim.trace("EXPIRED the session of " + life.link);
     world.count(Reached.SESSIONS_EXPIRED);
-    incarnation.expired = world.now();
-    long inLog = logTime - incarnation.renewedInLog;
+    life.expired = world.now();
+    long inLog = logTime - life.renewedInLog;
     world.require(
-        inLog >= incarnation.timeout,
+        inLog >= life.timeout,
         "a session has its whole timeout, and anew after a gap or an election",
-        () -> incarnation + " ends after " + inLog / MILLI + " ms of log time");
-    long served = incarnation.expired - incarnation.renewed - outagesSince(incarnation.renewed);
+        () -> life + " ends after " + inLog / MILLI + " ms of log time");
+    long served = life.expired - life.renewed - outagesSince(life.renewed);
     world.require(
-        served >= incarnation.timeout - allowanceForDrift(incarnation.timeout),
+        served >= life.timeout - allowanceForDrift(life.timeout),
         "no session ends because the group did not serve",
-        () -> incarnation + " ends after " + served / MILLI + " ms in which the group served");
-    requireNoFalseBelief(incarnation);
+        () -> life + " ends after " + served / MILLI + " ms in which the group served");
+    requireNoFalseBelief(life);
     if (world.faultMix == ZooKeeperWorld.FaultMix.CALM) {
-      requireExactEnd(incarnation);
+      requireExactEnd(life);
     }
   }
 
-  private void requireNoFalseBelief(Incarnation incarnation) {
+  private void requireNoFalseBelief(Life life) {
     // One that lives must outlast the belief also if the group never hears of it again.
-    long end =
-        incarnations(incarnation.id)
-            ? incarnation.renewed + incarnation.timeout
-            : incarnation.expired;
-    long tooLong = incarnation.believedUntil - end;
+    long end = lives(life.id) ? life.renewed + life.timeout : life.expired;
+    long tooLong = life.believedUntil - end;
     world.require(
-        tooLong <= allowanceForDrift(incarnation.timeout),
+        tooLong <= allowanceForDrift(life.timeout),
         "a client believes itself connected only while its session lives",
-        () -> incarnation + " may end " + tooLong / MILLI + " ms before its client gives up");
+        () -> life + " may end " + tooLong / MILLI + " ms before its client gives up");
   }
 
   /** Members that are well lose nothing of what they hear, and their clocks are right. */
-  private void requireExactEnd(Incarnation incarnation) {
-    Long heard = incarnation.heard.floor(incarnation.expired - PASSING_ON);
-    long silence = incarnation.expired - (heard == null ? incarnation.heard.first() : heard);
+  private void requireExactEnd(Life life) {
+    Long heard = life.heard.floor(life.expired - PASSING_ON);
+    long silence = life.expired - (heard == null ? life.heard.first() : heard);
     world.require(
-        silence >= incarnation.timeout,
+        silence >= life.timeout,
         "no session ends earlier than its timeout after its client was last heard",
-        () -> incarnation + " ends after a silence of " + silence / MILLI + " ms");
+        () -> life + " ends after a silence of " + silence / MILLI + " ms");
     world.require(
-        silence <= incarnation.timeout * 4 / 3 + 2 * PASSING_ON,
+        silence <= life.timeout * 4 / 3 + 2 * PASSING_ON,
         "a silent client's session ends",
-        () -> incarnation + " ends after a silence of " + silence / MILLI + " ms");
+        () -> life + " ends after a silence of " + silence / MILLI + " ms");
   }
 
   void requireNoneOverdue() {
-    for (Incarnation incarnation : living.values()) {
-      long inLog = logTime - incarnation.renewedInLog;
+    for (Life life : living.values()) {
+      long inLog = logTime - life.renewedInLog;
       world.require(
-          inLog - incarnation.excused <= incarnation.timeout * 9 / 8 + LATENESS,
+          inLog - life.excused <= life.timeout * 9 / 8 + LATENESS,
           "a silent client's session ends",
-          () -> incarnation + " lives after " + inLog / MILLI + " ms of log time");
+          () -> life + " lives after " + inLog / MILLI + " ms of log time");
     }
   }
 

@@ -164,7 +164,7 @@ final class SimClient {
   private void onHandshake(Response.Connected answer) {
     if (answer.isExpired()) {
       world.require(
-          session != 0 && !ensemble.sessions.incarnations(session),
+          session != 0 && !ensemble.sessions.lives(session),
           "only a session that has ended is said to be expired",
           link::toString);
       world.count(Reached.CLIENTS_TOLD_OF_EXPIRY);

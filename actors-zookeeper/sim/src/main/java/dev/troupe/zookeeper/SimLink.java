@@ -89,7 +89,7 @@ final class SimLink implements Peer {
         });
   }
 
-  boolean memberIncarnations() {
+  boolean memberLives() {
     return member.isUp() && member.lives() == incarnation;
   }
 
@@ -97,7 +97,7 @@ final class SimLink implements Peer {
   private void toMember(Runnable arrival) {
     up.carry(
         () -> {
-          if (memberIncarnations()) {
+          if (memberLives()) {
             arrival.run();
           } else if (member.isUp() || world.oneIn(2)) {
             down.carry(() -> client.onBroken(this));

@@ -77,14 +77,14 @@ public final class ZooKeeperSimulation implements Simulation<CountedReport> {
 
   private static void awaitTheEnd(SimEnsemble ensemble) {
     Sim sim = ensemble.world.sim;
-    sim.runUntil("the sessions of dead clients end", ensemble.sessions::noneIncarnations, LIMIT);
+    sim.runUntil("the sessions of dead clients end", ensemble.sessions::noneLives, LIMIT);
     sim.runUntil(
         "containers and TTL nodes go while no session lives",
         () -> ensemble.timeline.newest().nextDue() == Long.MAX_VALUE,
         LIMIT);
     sim.runUntil(
         "members close the connections of dead clients",
-        () -> ensemble.accepted.stream().noneMatch(SimLink::memberIncarnations),
+        () -> ensemble.accepted.stream().noneMatch(SimLink::memberLives),
         LIMIT);
     sim.runUntil("all members reach the last zxid", ensemble::allHaveTheNewestTree, LIMIT);
   }

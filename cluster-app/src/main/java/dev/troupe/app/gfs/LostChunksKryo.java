@@ -3,7 +3,7 @@ package dev.troupe.app.gfs;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The number of {@link LostChunks}, which never change. */
+/** The number of {@link LostChunks}, which never changes. */
 final class LostChunksKryo implements KryoModule {
   @Override
   public int firstId() {

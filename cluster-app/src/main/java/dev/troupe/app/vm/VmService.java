@@ -75,11 +75,11 @@ public final class VmService implements NodeService {
     boolean answers =
         cluster.nodes().stream()
             .anyMatch(it -> it.place().name().equals(leaving) && it.reachable());
-    boolean incarnations =
+    boolean isAlive =
         Optional.ofNullable(here.cluster().nodes().get(leaving))
             .filter(Directory.Node::reachable)
             .isPresent();
-    return new GuestHandover(guests, node -> answers || incarnations)
+    return new GuestHandover(guests, node -> answers || isAlive)
         .retire(leaving, cluster.isAloneWith(name(), leaving));
   }
 }

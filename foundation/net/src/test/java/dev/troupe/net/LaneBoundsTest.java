@@ -60,7 +60,7 @@ class LaneBoundsTest {
     hello.release();
   }
 
-  private static void giveSignOfIncarnation(Socket socket) {
+  private static void sendHeartbeat(Socket socket) {
     try {
       socket.getOutputStream().write(new byte[Integer.BYTES]);
     } catch (IOException closed) {
@@ -112,7 +112,7 @@ class LaneBoundsTest {
     try (Socket socket = call(lane)) {
       hello(socket, "glutton");
       assertThat(socket.getInputStream().read()).isZero();
-      lanes.often(() -> giveSignOfIncarnation(socket));
+      lanes.often(() -> sendHeartbeat(socket));
       Address to = new Address("glutton", "", 0, "inbox");
       lanes.await(
           () -> {

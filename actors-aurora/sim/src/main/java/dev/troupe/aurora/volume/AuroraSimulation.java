@@ -64,7 +64,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
           new JournalStalls(
                   sim,
                   List.of(VolumeWorld.MANAGER),
-                  List.of(Manager.NAME),
+                  List.of(Host.MANAGER),
                   JournalStalls.SMALL_FLOOD)
               .begin();
       Cancellable aimed = sim.events("mishap", Duration.ofMillis(700), new AimedFaults(world));

@@ -120,7 +120,7 @@ final class VolumeWorld extends SimWorld {
             any -> true,
             () -> Optional.of(MANAGER));
     if (name.equals(MANAGER)) {
-      root.spawn(Manager.create(host), Manager.NAME);
+      root.spawn(Manager.create(host), Host.MANAGER);
       admin = new AdminClient(host, root::spawn);
     } else {
       Supplier<Store> store = () -> stores.get(name).open(node, () -> onStorageFailed(name));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class OverloadTest extends Scripted {
   private void stallTheManager() {
     new JournalStalls(
-            sim, List.of(VolumeWorld.MANAGER), List.of(Manager.NAME), JournalStalls.SMALL_FLOOD)
+            sim, List.of(VolumeWorld.MANAGER), List.of(Host.MANAGER), JournalStalls.SMALL_FLOOD)
         .strike(Duration.ofSeconds(3));
   }
 

@@ -3,7 +3,7 @@ package dev.troupe.frangipani.cluster;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +32,6 @@ final class ClusterHints implements Hints {
     return node.masters()
         .node(FrangipaniMasters.ROLE)
         .map(name -> node.directory().nodes().get(name))
-        .map(there -> there.address(PetalManager.NAME));
+        .map(there -> there.address(PetalMessage.MANAGER));
   }
 }

@@ -7,6 +7,7 @@ import dev.troupe.frangipani.lock.LockServer;
 import dev.troupe.frangipani.lock.LockStatus;
 import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.net.NodeWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class FrangipaniMasters {
     this.setup = setup;
     this.settings = setup.settings();
     this.hints = hints;
-    actors.addAll(node.masters().host(ROLE, PetalManager.NAME, this::beginManager));
+    actors.addAll(node.masters().host(ROLE, PetalMessage.MANAGER, this::beginManager));
     actors.addAll(node.masters().host(ROLE, LockServer.NAME, this::beginLockServer));
   }
 
@@ -44,7 +45,8 @@ final class FrangipaniMasters {
 
   private Behavior<?> beginLockServer(Masters.Run run) {
     run.atEnd(() -> locks = LockStatus.STARTING);
-    NodeWorld here = NodeWorld.real(node.network(), () -> List.of(node.address(PetalManager.NAME)));
+    NodeWorld here =
+        NodeWorld.real(node.network(), () -> List.of(node.address(PetalMessage.MANAGER)));
     return LockServer.create(settings.lock(), here, hints, run::whenConfirmed, now -> locks = now);
   }
 

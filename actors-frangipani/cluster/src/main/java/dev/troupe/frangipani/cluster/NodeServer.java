@@ -7,8 +7,8 @@ import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMap;
+import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
@@ -89,7 +89,7 @@ final class NodeServer implements DataHolder {
     Collections.shuffle(others);
     return Stream.concat(
             status.map().manager().stream(),
-            others.stream().limit(FEW).map(other -> other.address(PetalManager.NAME)))
+            others.stream().limit(FEW).map(other -> other.address(PetalMessage.MANAGER)))
         .distinct()
         .toList();
   }

@@ -48,7 +48,7 @@ record SignatureV4(
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
   private static final String IN_QUERY = "X-Amz-Signature";
   private static final Duration MAX_SKEW = Duration.ofMinutes(15);
-  private static final Duration MAX_INCARNATION = Duration.ofDays(7);
+  private static final Duration MAX_LIFETIME = Duration.ofDays(7);
   private static final HexFormat HEX = HexFormat.of();
   private static final String HASH_OF_NOTHING = sha256("");
   private static final Pattern SPACES = Pattern.compile("\\s+");
@@ -90,9 +90,9 @@ record SignatureV4(
     if (!request.text("X-Amz-Algorithm").equals(ALGORITHM)) {
       throw malformed.because("X-Amz-Algorithm must be " + ALGORITHM);
     } else if (!incarnation.matches("-?\\d{1,6}")
-        || Long.parseLong(incarnation) > MAX_INCARNATION.toSeconds()) {
+        || Long.parseLong(incarnation) > MAX_LIFETIME.toSeconds()) {
       throw malformed.because(
-          "X-Amz-Expires must be a number of seconds up to " + MAX_INCARNATION.toSeconds());
+          "X-Amz-Expires must be a number of seconds up to " + MAX_LIFETIME.toSeconds());
     }
     String payload = request.header(Payload.SHA256_HEADER).orElse(Payload.UNSIGNED);
     SignatureV4 signature =

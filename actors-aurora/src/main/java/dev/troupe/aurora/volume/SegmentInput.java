@@ -1,0 +1,4 @@
+package dev.troupe.aurora.volume;
+
+/** All that a segment accepts. */
+interface SegmentInput {}

@@ -1,0 +1,4 @@
+package dev.troupe.craq;
+
+/** All that the manager accepts. */
+interface ManagerInput {}

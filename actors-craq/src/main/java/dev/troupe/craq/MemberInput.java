@@ -1,0 +1,4 @@
+package dev.troupe.craq;
+
+/** All that a member of a chain accepts. */
+interface MemberInput {}

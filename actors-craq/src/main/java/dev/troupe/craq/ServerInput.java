@@ -1,0 +1,4 @@
+package dev.troupe.craq;
+
+/** All that a node's server accepts. */
+interface ServerInput {}

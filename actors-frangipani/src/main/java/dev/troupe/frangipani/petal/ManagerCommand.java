@@ -1,0 +1,4 @@
+package dev.troupe.frangipani.petal;
+
+/** All that the manager accepts. */
+public interface ManagerCommand {}

@@ -1,0 +1,4 @@
+package dev.troupe.vmft;
+
+/** All that the arbiter accepts. */
+interface ArbiterInput {}

@@ -1,0 +1,4 @@
+package dev.troupe.vmft;
+
+/** All that a node's client accepts. */
+interface ClientInput {}

@@ -1,0 +1,4 @@
+package dev.troupe.vmft;
+
+/** All that a copy of a guest accepts. */
+interface CopyInput {}

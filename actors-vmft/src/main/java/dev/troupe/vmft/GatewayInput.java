@@ -1,0 +1,4 @@
+package dev.troupe.vmft;
+
+/** All that a gateway accepts. */
+interface GatewayInput {}

@@ -1,0 +1,4 @@
+package dev.troupe.vmft;
+
+/** All that a node's library of programs accepts. */
+interface LibraryInput {}
