@@ -384,7 +384,7 @@
               <failOnNoGitDirectory>false</failOnNoGitDirectory>
               <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
               <generateGitPropertiesFile>true</generateGitPropertiesFile>
-              <generateGitPropertiesFilename>${project.build.outputDirectory}/dev/troupe/app/ops/git.properties</generateGitPropertiesFilename>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/dev/troupe/app/status/git.properties</generateGitPropertiesFilename>
               <!-- Nothing of the machine or the time of the build, which stays reproducible. -->
               <includeOnlyProperties>
                 <property>git.commit.id.abbrev</property>

@@ -99,16 +99,16 @@
         <include>scripts/trials/webhdfs/differences.txt</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/streaming/RefusedProperties.java</include>
         <include>actors-2pc/sim/src/test/java/dev/troupe/tx/StateDiagramsTest.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorTransaction.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/EntityParticipant.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/ParticipantTransaction.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/ResourceTransaction.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/coordinator/CoordinatorTransaction.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/entity/EntityParticipant.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/participant/ParticipantTransaction.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/resource/ResourceTransaction.java</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/ReadmeTest.java</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/Seats.java</include>
         <include>actors-cluster/testkit/src/test/java/dev/troupe/cluster/testkit/Counting.java</include>
         <include>actors-frangipani/sim/src/test/java/dev/troupe/frangipani/StateDiagramsTest.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Finding.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Layout.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/layout/Layout.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LockState.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LockTable.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Recovering.java</include>
@@ -150,18 +150,18 @@
         <include>scripts/trials/redis-suite/differences.txt</include>
         <include>scripts/trials/zookeeper-suite/zookeeper-classes.txt</include>
         <!-- The classes in the modules' tables from paper to code. -->
-        <include>actors-raft/src/main/java/dev/troupe/raft/Candidate.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/Compaction.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/ElectionRules.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/LeaderReads.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/MembershipRules.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/RaftState.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/RaftStorage.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/ReplicationRules.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/Replicator.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/SessionTable.java</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/SnapshotRules.java</include>
-        <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsEvent.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/role/Candidate.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/member/Compaction.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/rules/ElectionRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/leader/LeaderReads.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/rules/MembershipRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/log/RaftState.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/member/RaftStorage.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/rules/ReplicationRules.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/leader/Replicator.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/session/SessionTable.java</include>
+        <include>actors-raft/src/main/java/dev/troupe/raft/rules/SnapshotRules.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/protocol/GfsEvent.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/Primary.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/PrimaryRules.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/chunkserver/ReplicaScrubber.java</include>
@@ -181,7 +181,7 @@
         <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/DeletionRules.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/NamespaceRules.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/master/metadata/SnapshotRules.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/TaskTrouble.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/protocol/TaskTrouble.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/api/Partitioner.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Locality.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/OutputDirectory.java</include>
@@ -194,21 +194,21 @@
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/MapOutputs.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/OutputFetcher.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/worker/Slots.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/ConcurrencyControl.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorState.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/LockTable.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/participant/ConcurrencyControl.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/coordinator/CoordinatorState.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/participant/LockTable.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/ReplicatedSite.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/SiteLog.java</include>
-        <include>actors-2pc/src/main/java/dev/troupe/tx/WaitForGraph.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Cache.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Execution.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/LogRecord.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Recovery.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/SnapshotMount.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/WriteBack.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/site/SiteLog.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/coordinator/WaitForGraph.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/workstation/Cache.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/workstation/Execution.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/layout/LogRecord.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/workstation/Recovery.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/workstation/SnapshotMount.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/workstation/WriteBack.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Clerk.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LeaseState.java</include>
-        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/petal/PetalRules.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/petal/manager/PetalRules.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -3,7 +3,7 @@ package dev.troupe.company;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.company.age.Figure;
 import dev.troupe.company.age.NodeProbe;
 import dev.troupe.company.age.Readings;

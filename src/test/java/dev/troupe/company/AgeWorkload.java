@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.ClusterFile;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.company.age.Readings;
 import dev.troupe.company.faults.UserJobs;
 import dev.troupe.gfs.FileStatus;

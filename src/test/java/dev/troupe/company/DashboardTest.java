@@ -3,8 +3,8 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.metrics.NodeMetrics;
-import dev.troupe.app.ops.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.local.NodeLauncher;
 import dev.troupe.company.Cli.Outcome;
 import dev.troupe.company.Cli.Running;
 import dev.troupe.testing.Await;

@@ -45,6 +45,8 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A module uses only those on floors below its own, and behaviours keep away from the outside. */
 @Tag("structure")
@@ -57,6 +59,13 @@ class FloorsTest {
           .withImportOption(place -> !place.contains("/dev/troupe/testing/"))
           .importPackages("dev.troupe");
 
+  /** Consensus itself, without the typed API, the store and the direct connections. */
+  private static final String CONSENSUS_PARTS =
+      "log|protocol|rules|snapshot|session|client|transport|setup|apply|member|leader|role";
+
+  private static final DescribedPredicate<JavaClass> CONSENSUS =
+      resideInAnyPackage("dev.troupe.raft", "dev.troupe.raft.[" + CONSENSUS_PARTS + "]");
+
   /** The edges at which time comes in. */
   private static final Class<?>[] CLOCKS = {RaftClock.class, NodeClock.class};
 
@@ -66,14 +75,14 @@ class FloorsTest {
    */
   private static final DescribedPredicate<JavaClass> PLAYED =
       assignableTo(Behavior.class)
-          .or(resideInAPackage("dev.troupe.raft"))
+          .or(CONSENSUS)
           .or(
               resideInAnyPackage(
                   "dev.troupe.gfs", "dev.troupe.gfs.[master|chunkserver|client|common|protocol].."))
           .or(
               resideInAnyPackage(
                   "dev.troupe.mapreduce",
-                  "dev.troupe.mapreduce.[registry|coordinator|worker|storage].."))
+                  "dev.troupe.mapreduce.[registry|coordinator|worker|storage|client|protocol].."))
           .and(not(resideInAPackage("dev.troupe.testkit..")))
           .as("what simulations play");
 
@@ -142,8 +151,7 @@ class FloorsTest {
   @Test
   void consensusKnowsNeitherTheStoreNorItsFront() {
     noClasses()
-        .that()
-        .resideInAPackage("dev.troupe.raft")
+        .that(CONSENSUS)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.troupe.raft.kv..", "dev.troupe.raft.redis..")
@@ -161,7 +169,7 @@ class FloorsTest {
   void theRolesOfGfsSpeakOnlyByMessages() {
     var master = role("gfs", "master", "Master");
     var chunkserver = role("gfs", "chunkserver", "ChunkServer");
-    var client = role("gfs", "client", "Gfs|ConnectedGfs|NamespaceCalls|Concatenation");
+    var client = role("gfs", "client", "Gfs|ConnectedGfs");
     var roles = master.or(chunkserver).or(client);
     keepApart(master, chunkserver.or(client));
     keepApart(chunkserver, master.or(client));
@@ -172,9 +180,9 @@ class FloorsTest {
   /** The registry starts the coordinators, so it alone may know another role. */
   @Test
   void theRolesOfMapReduceSpeakOnlyByMessages() {
-    var registry = role("mapreduce", "registry", "JobRegistry|RegistryState");
+    var registry = resideInAPackage("dev.troupe.mapreduce.registry");
     var coordinator = resideInAPackage("dev.troupe.mapreduce.coordinator");
-    var worker = role("mapreduce", "worker", "Worker");
+    var worker = resideInAPackage("dev.troupe.mapreduce.worker");
     var entrance = named("dev.troupe.mapreduce.coordinator.(Coordinator|Setup|AttemptListener)");
     keepApart(registry, worker.or(coordinator.and(not(entrance))));
     keepApart(coordinator, registry.or(worker));
@@ -241,9 +249,28 @@ class FloorsTest {
     slices().matching("dev.troupe.gfs.s3.(*)..").should().beFreeOfCycles().check(HOUSE);
   }
 
+  /** A system's own package and its roles may use each other, and the roles may not. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "raft",
+        "tx",
+        "journal",
+        "shards",
+        "craq",
+        "vmft",
+        "replicated",
+        "aurora.volume",
+        "frangipani.petal"
+      })
+  void theRolesOfASystemFormNoCycle(String system) {
+    slices().matching("dev.troupe." + system + ".(*)..").should().beFreeOfCycles().check(HOUSE);
+  }
+
   @Test
-  void packagesOfTheRaftModuleFormNoCycle() {
-    slices().matching("dev.troupe.raft.(*)..").should().beFreeOfCycles().check(HOUSE);
+  void thePartsOfFrangipanisFileSystemAndOfZooKeeperFormNoCycle() {
+    formNoCycle("dev.troupe.frangipani.(layout|workstation|vfs|fsck)");
+    formNoCycle("dev.troupe.zookeeper.(protocol|tree|backup|machine|server)");
   }
 
   /** The store is the node's own part: its leader forms the cluster. */
@@ -255,7 +282,10 @@ class FloorsTest {
   void theNodeAndItsLauncherNameNoSystem() throws IOException {
     Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..");
     List<Path> files = new ArrayList<>(List.of(top.resolve("troupe")));
-    for (String part : List.of("node", "ops", "spec", "metrics")) {
+    for (String part :
+        List.of(
+            "node", "json", "disk", "process", "place", "routes", "status", "client", "local",
+            "login", "spec", "metrics")) {
       try (Stream<Path> list =
           Files.walk(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
         list.filter(Files::isRegularFile).forEach(files::add);
@@ -276,13 +306,13 @@ class FloorsTest {
    */
   @Test
   void packagesOfTheAppFormNoCycle() {
-    formNoCycle("dev.troupe.app.(\\w+\\.cli\\b|backup\\.services|ops\\.admin|\\w+).*");
+    formNoCycle("dev.troupe.app.(\\w+\\.cli\\b|backup\\.services|\\w+).*");
   }
 
-  /** The packages {@code node} and {@code ops} have both what these parts share and their users. */
+  /** The package {@code node} has both what these parts share and their user. */
   @Test
-  void partsOfTheNodeAndOfOpsFormNoCycle() {
-    formNoCycle("dev.troupe.app.((?:node|ops)\\.\\w+)");
+  void partsOfTheNodeFormNoCycle() {
+    formNoCycle("dev.troupe.app.(node\\.\\w+)");
   }
 
   @Test
@@ -329,8 +359,12 @@ class FloorsTest {
         Path.of(System.getProperty("basedir", "."))
             .resolve("../../actors-raft/src/main/java/dev/troupe/raft");
     List<Path> files;
-    try (Stream<Path> list = Files.list(sources)) {
-      files = list.filter(file -> file.toString().endsWith(".java")).toList();
+    try (Stream<Path> list = Files.walk(sources)) {
+      files =
+          list.filter(
+                  file ->
+                      file.toString().matches(".*/raft/((" + CONSENSUS_PARTS + ")/)?\\w+\\.java"))
+              .toList();
     }
     assertThat(files).hasSizeGreaterThan(20);
     for (Path file : files) {
@@ -341,8 +375,7 @@ class FloorsTest {
   @Test
   void onlySettingsReadTheConfiguration() {
     noClasses()
-        .that()
-        .resideInAPackage("dev.troupe.raft")
+        .that(CONSENSUS)
         .and(not(IN_RAFT_SIM))
         .and()
         .doNotHaveSimpleName("RaftSettings")

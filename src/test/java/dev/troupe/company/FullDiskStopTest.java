@@ -3,7 +3,7 @@ package dev.troupe.company;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.LocalCluster;
+import dev.troupe.app.local.LocalCluster;
 import dev.troupe.company.faults.SmallDisks;
 import dev.troupe.testing.Await;
 import dev.troupe.vmft.wasm.WasmLoader;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.kv.StoreConnection;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -2,8 +2,8 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Ports;
 import dev.troupe.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.BuildInfo;
+import dev.troupe.app.status.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

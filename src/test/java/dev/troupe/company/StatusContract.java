@@ -3,7 +3,7 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.BuildInfo;
+import dev.troupe.app.status.BuildInfo;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,9 +2,9 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.kv.StoreConnection;
-import dev.troupe.app.ops.Disk;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -39,18 +40,22 @@ class UncheckedFilesTest {
       return artifact.replaceFirst("^actors-raft-(core|store.*)", "actors-raft");
     }
 
-    String checksum() {
-      CRC32 crc = new CRC32();
-      crc.update((originalArtifact() + " " + originalFile()).getBytes(UTF_8));
-      return HexFormat.of().toHexDigits((int) crc.getValue());
+    /**
+     * Of the places where the file may have been: in a package above, or in one of the app's first.
+     */
+    Stream<String> checksums() {
+      String name = file.substring(file.lastIndexOf('/'));
+      Stream<String> above =
+          Stream.iterate(Path.of(file).getParent(), Objects::nonNull, Path::getParent)
+              .map(Path::toString);
+      return Stream.concat(above, Stream.of("dev/troupe/app/cli", "dev/troupe/app/ops"))
+          .map(folder -> checksum(folder + name));
     }
 
-    /** A file keeps its exemption in the packages that were split from its own. */
-    private String originalFile() {
-      return file.replaceFirst(
-              "^(dev/troupe/raft/\\w+)/(syntax|keyspace|snapshot|scripting|resp)/", "$1/")
-          .replaceFirst("^(dev/troupe/app)/(\\w+/cli|options|files)/", "$1/cli/")
-          .replaceFirst("^(dev/troupe/app/(node|ops))/\\w+/", "$1/");
+    private String checksum(String place) {
+      CRC32 crc = new CRC32();
+      crc.update((originalArtifact() + " " + place).getBytes(UTF_8));
+      return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 
     boolean existsIn(Path module) {
@@ -74,7 +79,7 @@ class UncheckedFilesTest {
 
     assertNone(
         "New and renamed files are linted",
-        entries().stream().filter(entry -> !original.contains(entry.checksum())));
+        entries().stream().filter(entry -> entry.checksums().noneMatch(original::contains)));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.troupe.tx;
 
 import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.client.Attempt;
+import dev.troupe.tx.client.BodyThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.coordinator.TransactionCoordinator;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**

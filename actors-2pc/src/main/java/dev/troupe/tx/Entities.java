@@ -1,5 +1,10 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.client.Attempt;
+import dev.troupe.tx.entity.EntityKey;
+import dev.troupe.tx.protocol.EntityOrder;
+import dev.troupe.tx.protocol.Payload;
+import dev.troupe.tx.site.Indexes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +15,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 
@@ -35,7 +41,8 @@ public final class Entities<S, C> {
    * @param client runs the transactions of timers and lists
    * @param objection says why no entity may be used at the moment
    */
-  Entities(
+  @InternalApi
+  public Entities(
       ActorSystem<?> system,
       String type,
       Function<String, S> initial,
@@ -141,7 +148,8 @@ public final class Entities<S, C> {
     return timer;
   }
 
-  Indexes indexes() {
+  @InternalApi
+  public Indexes indexes() {
     return client.get().indexes();
   }
 
@@ -177,7 +185,8 @@ public final class Entities<S, C> {
   }
 
   /** The state is null before its first commit, and the change for a read. */
-  Payload after(String entityId, Payload state, Payload change) {
+  @InternalApi
+  public Payload after(String entityId, Payload state, Payload change) {
     return state != null && change == null ? state : write(next(entityId, state, change));
   }
 

@@ -3,6 +3,11 @@ package dev.troupe.tx;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.replicated.index.Listing;
+import dev.troupe.tx.entity.EntityKey;
+import dev.troupe.tx.protocol.EntityLabel;
+import dev.troupe.tx.protocol.EntityOrder;
+import dev.troupe.tx.site.Indexes;
+import dev.troupe.tx.site.RowPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

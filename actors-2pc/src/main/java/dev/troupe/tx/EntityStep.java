@@ -2,9 +2,11 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.tx.TxMessage.Changed;
+import dev.troupe.tx.protocol.Payload;
+import dev.troupe.tx.protocol.TxMessage.Changed;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The client's side of one read or change of an entity. The client has the rule too, and the
@@ -13,10 +15,11 @@ import java.util.function.BiFunction;
  *
  * @param change null to read
  */
-record EntityStep<S>(Entities<S, ?> rules, Site entity, String entityId, Payload change) {
+@InternalApi
+public record EntityStep<S>(Entities<S, ?> rules, Site entity, String entityId, Payload change) {
   /** The state after the step, unless it was refused. */
-  record Result<S>(S state, TxException refusal) {
-    S stateUnlessRefused() {
+  public record Result<S>(S state, TxException refusal) {
+    public S stateUnlessRefused() {
       if (refusal != null) {
         throw refusal;
       }
@@ -27,7 +30,8 @@ record EntityStep<S>(Entities<S, ?> rules, Site entity, String entityId, Payload
   /**
    * @param send gives the entity a change, or else the state after it
    */
-  CompletableFuture<Result<S>> run(BiFunction<Payload, Payload, CompletableFuture<Changed>> send) {
+  public CompletableFuture<Result<S>> run(
+      BiFunction<Payload, Payload, CompletableFuture<Changed>> send) {
     return send.apply(change, null)
         .thenCompose(
             answer ->

@@ -2,7 +2,9 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.troupe.tx.EntityOrder.Kind;
+import dev.troupe.tx.entity.EntityIndexRules;
+import dev.troupe.tx.protocol.EntityOrder;
+import dev.troupe.tx.protocol.EntityOrder.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

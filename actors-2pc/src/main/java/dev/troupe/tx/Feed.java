@@ -3,6 +3,8 @@ package dev.troupe.tx;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.replicated.index.FeedPage;
+import dev.troupe.tx.protocol.StoredChange;
+import dev.troupe.tx.site.Indexes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.query.Offset;
@@ -44,11 +47,13 @@ public final class Feed<S> {
   }
 
   /** The name under which the journal stores the feed. */
-  static String ofEntities(String type) {
+  @InternalApi
+  public static String ofEntities(String type) {
     return "entities/" + type;
   }
 
-  static String ofTable(Site table) {
+  @InternalApi
+  public static String ofTable(Site table) {
     return "tables/" + table.name();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.participant.TableParticipant;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** A table of keys and values that takes part in transactions (§12.3, §12.4). */

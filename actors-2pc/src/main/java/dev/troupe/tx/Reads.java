@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.protocol.KeyRange;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;

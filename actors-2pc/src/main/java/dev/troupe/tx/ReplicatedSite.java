@@ -4,10 +4,12 @@ import dev.troupe.cluster.Masters;
 import dev.troupe.replicated.RaftJournal;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.RaftSnapshotStore;
+import dev.troupe.tx.site.SiteNetwork;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs a coordinator or participant on the leader of the group that has its journal, so that no
@@ -40,10 +42,11 @@ public final class ReplicatedSite {
 
   /**
    * A deposed coordinator would presume the abort of what its successor has committed, so a site's
-   * answers wait until the group has confirmed the run: see {@link SiteLog}. They then need no
+   * answers wait until the group has confirmed the run: see {@code SiteLog}. They then need no
    * token, which would mislead a process that talks to sites of one name on two groups.
    */
-  static Function<Masters.Run, Behavior<?>> confirmed(
+  @InternalApi
+  public static Function<Masters.Run, Behavior<?>> confirmed(
       TxSetup setup, Function<TxSetup, Behavior<SiteCommand>> behavior) {
     return run ->
         behavior.apply(

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.resource.ResourceManager;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Speaks two-phase commit for a {@link Resource}, which is its only memory over a crash. */

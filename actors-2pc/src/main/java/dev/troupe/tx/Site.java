@@ -5,6 +5,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A coordinator or participant, by its name and the processes where it may run: one, or all members
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record Site(String name, List<Address> hosts) implements KryoMessage {
   /** The node in the address of an entity, which Cluster Sharding finds. No node has this name. */
-  static final String ENTITIES = "@entities";
+  @InternalApi public static final String ENTITIES = "@entities";
 
   static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,48}");
 
@@ -32,32 +33,38 @@ public record Site(String name, List<Address> hosts) implements KryoMessage {
     return new Site(name, List.of(hosts));
   }
 
-  /** The entity's {@link EntityKey} stands in the place of a host. */
-  static Site ofEntity(String type, String key) {
+  /** The entity's {@code EntityKey} stands in the place of a host. */
+  @InternalApi
+  public static Site ofEntity(String type, String key) {
     return at(type, new Address(ENTITIES, key, 0, ""));
   }
 
-  boolean isEntity() {
+  @InternalApi
+  public boolean isEntity() {
     return hosts.get(0).node().equals(ENTITIES);
   }
 
   /** Of an entity. */
-  String key() {
+  @InternalApi
+  public String key() {
     return hosts.get(0).host();
   }
 
   /** Tells it from all other sites: its name, which the entities of one type share, and its key. */
-  String id() {
+  @InternalApi
+  public String id() {
     return isEntity() ? name + "/" + key() : name;
   }
 
   /** The name at the network, and the persistence id. */
-  static String actor(String site) {
+  @InternalApi
+  public static String actor(String site) {
     return "tx-" + site;
   }
 
   /** Only the host on which it runs has a receiver. */
-  void send(Network network, KryoMessage message) {
+  @InternalApi
+  public void send(Network network, KryoMessage message) {
     hosts.forEach(host -> network.send(host, message));
   }
 }

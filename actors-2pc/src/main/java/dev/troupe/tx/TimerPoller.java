@@ -1,6 +1,9 @@
 package dev.troupe.tx;
 
 import dev.troupe.replicated.index.Listing;
+import dev.troupe.tx.protocol.EntityLabel;
+import dev.troupe.tx.protocol.KeyRange;
+import dev.troupe.tx.site.Indexes;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;

@@ -1,16 +1,25 @@
 package dev.troupe.tx;
 
 import dev.troupe.tx.TxException.Reason;
-import dev.troupe.tx.TxMessage.Dismiss;
-import dev.troupe.tx.TxMessage.Done;
-import dev.troupe.tx.TxMessage.GetTimestamp;
-import dev.troupe.tx.TxMessage.Granted;
-import dev.troupe.tx.TxMessage.Keyed;
-import dev.troupe.tx.TxMessage.ListUnfinished;
-import dev.troupe.tx.TxMessage.Listed;
-import dev.troupe.tx.TxMessage.ReadAt;
-import dev.troupe.tx.TxMessage.Resolve;
-import dev.troupe.tx.TxMessage.Ticket;
+import dev.troupe.tx.client.Attempt;
+import dev.troupe.tx.client.BodyThreads;
+import dev.troupe.tx.client.IdempotencyKey;
+import dev.troupe.tx.client.SiteCalls;
+import dev.troupe.tx.client.TxClient;
+import dev.troupe.tx.entity.EntityKey;
+import dev.troupe.tx.protocol.KeyRange;
+import dev.troupe.tx.protocol.TxMessage.Dismiss;
+import dev.troupe.tx.protocol.TxMessage.Done;
+import dev.troupe.tx.protocol.TxMessage.GetTimestamp;
+import dev.troupe.tx.protocol.TxMessage.Granted;
+import dev.troupe.tx.protocol.TxMessage.Keyed;
+import dev.troupe.tx.protocol.TxMessage.ListUnfinished;
+import dev.troupe.tx.protocol.TxMessage.Listed;
+import dev.troupe.tx.protocol.TxMessage.ReadAt;
+import dev.troupe.tx.protocol.TxMessage.Resolve;
+import dev.troupe.tx.protocol.TxMessage.Ticket;
+import dev.troupe.tx.site.Indexes;
+import dev.troupe.tx.site.RowPages;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +36,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +99,8 @@ public final class Transactions {
   }
 
   /** Takes no further transactions; the stage completes when those under way have ended. */
-  CompletableFuture<?> stop() {
+  @InternalApi
+  public CompletableFuture<?> stop() {
     stopping = true;
     return CompletableFuture.allOf(open.values().toArray(CompletableFuture<?>[]::new))
         .exceptionally(failure -> null);
@@ -231,7 +242,8 @@ public final class Transactions {
     return list(site).thenApply(Listed::all);
   }
 
-  CompletionStage<Listed> list(Site site) {
+  @InternalApi
+  public CompletionStage<Listed> list(Site site) {
     return calls.ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new);
   }
 

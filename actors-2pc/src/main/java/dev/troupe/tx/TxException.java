@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Why a transaction has not committed; only with {@link Reason#UNKNOWN_OUTCOME} it may have. */
 public final class TxException extends RuntimeException {
@@ -31,7 +32,8 @@ public final class TxException extends RuntimeException {
     /** The commit was asked for, and its answer has not come in time. */
     UNKNOWN_OUTCOME;
 
-    boolean passes() {
+    @InternalApi
+    public boolean passes() {
       return this == CONFLICT || this == BUSY || this == UNAVAILABLE;
     }
   }
@@ -40,7 +42,8 @@ public final class TxException extends RuntimeException {
   private Throwable refusal;
   private boolean outdated;
 
-  TxException(Reason reason, String why) {
+  @InternalApi
+  public TxException(Reason reason, String why) {
     super(why);
     this.reason = reason;
   }
@@ -56,14 +59,16 @@ public final class TxException extends RuntimeException {
   }
 
   /** Another process may do better, but no further attempt of this one. */
-  static TxException outdated(String why, Throwable cause) {
+  @InternalApi
+  public static TxException outdated(String why, Throwable cause) {
     TxException outdated = new TxException(Reason.UNAVAILABLE, why);
     outdated.outdated = true;
     outdated.initCause(cause);
     return outdated;
   }
 
-  boolean passes() {
+  @InternalApi
+  public boolean passes() {
     return reason.passes() && !outdated;
   }
 
@@ -78,12 +83,14 @@ public final class TxException extends RuntimeException {
     return reason;
   }
 
-  static Throwable unwrap(Throwable failure) {
+  @InternalApi
+  public static Throwable unwrap(Throwable failure) {
     return Failures.cause(failure);
   }
 
   /** The failure and its causes as text for a message. A driver has the reason in the last. */
-  static String describe(Throwable failure) {
+  @InternalApi
+  public static String describe(Throwable failure) {
     StringBuilder text = new StringBuilder();
     causes(unwrap(failure))
         .map(TxException::line)
@@ -102,7 +109,8 @@ public final class TxException extends RuntimeException {
     return text.substring(0, Math.min(text.length(), MAX_CHARACTERS)) + code;
   }
 
-  static Stream<String> sqlStates(Throwable failure) {
+  @InternalApi
+  public static Stream<String> sqlStates(Throwable failure) {
     return causes(failure)
         .map(cause -> cause instanceof SQLException sql ? sql.getSQLState() : null)
         .filter(Objects::nonNull);

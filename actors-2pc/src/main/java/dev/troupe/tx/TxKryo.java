@@ -2,6 +2,17 @@ package dev.troupe.tx;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.tx.coordinator.CoordinatorState;
+import dev.troupe.tx.entity.EntityState;
+import dev.troupe.tx.participant.ParticipantState;
+import dev.troupe.tx.protocol.EntityContent;
+import dev.troupe.tx.protocol.EntityLabel;
+import dev.troupe.tx.protocol.EntityOrder;
+import dev.troupe.tx.protocol.KeyRange;
+import dev.troupe.tx.protocol.Payload;
+import dev.troupe.tx.protocol.StoredChange;
+import dev.troupe.tx.protocol.TxEvent;
+import dev.troupe.tx.protocol.TxMessage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of messages and events, which never change. */

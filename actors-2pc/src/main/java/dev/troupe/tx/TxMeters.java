@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Figures of the sites in one ActorSystem, for any library of metrics. Any thread may read. */
 public final class TxMeters implements Extension {
@@ -39,11 +40,13 @@ public final class TxMeters implements Extension {
     return presumed.get();
   }
 
-  void setHeuristics(Site site, int count) {
+  @InternalApi
+  public void setHeuristics(Site site, int count) {
     heuristicsBySite.put(site.name(), count);
   }
 
-  void countPresumedCommit() {
+  @InternalApi
+  public void countPresumedCommit() {
     presumed.incrementAndGet();
   }
 }

@@ -3,6 +3,8 @@ package dev.troupe.tx;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.net.MastersJournal;
+import dev.troupe.tx.site.IndexSettings;
+import dev.troupe.tx.xa.XaPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +31,7 @@ public record TxSettings(
     String snapshotPlugin) {
 
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
-  static final int MAX_INTERVALS = 5;
+  public static final int MAX_INTERVALS = 5;
 
   /** How a participant keeps transactions apart (§12.2). */
   public enum Concurrency {
@@ -68,7 +70,7 @@ public record TxSettings(
         plugin(config, "snapshot-plugin", "snapshot-store"));
   }
 
-  TxSettings on(MastersJournal journal) {
+  public TxSettings on(MastersJournal journal) {
     return new TxSettings(
         concurrency,
         deadlocks,
@@ -118,7 +120,7 @@ public record TxSettings(
   }
 
   /** By so much a request may outlast its deadline. */
-  Duration longestPause() {
+  public Duration longestPause() {
     return resendInterval().multipliedBy(MAX_INTERVALS);
   }
 }

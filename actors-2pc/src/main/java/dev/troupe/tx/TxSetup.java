@@ -3,7 +3,10 @@ package dev.troupe.tx;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
-import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.protocol.TxMessage.Refused;
+import dev.troupe.tx.site.Ended;
+import dev.troupe.tx.site.Hints;
+import dev.troupe.tx.site.SiteNetwork;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,18 +41,21 @@ public record TxSetup(
         coordinator);
   }
 
-  TxSetup over(Network other) {
+  @InternalApi
+  public TxSetup over(Network other) {
     return new TxSetup(settings, other, clock, random, coordinator);
   }
 
   /** For a site that confirms its run by {@link #whenConfirmed}, and not before each message. */
-  <M> void registerUnconfirmed(String actor, Class<M> type, ActorRef<? super M> receiver) {
+  @InternalApi
+  public <M> void registerUnconfirmed(String actor, Class<M> type, ActorRef<? super M> receiver) {
     (network instanceof SiteNetwork own ? own.receiving() : network)
         .register(actor, type, receiver);
   }
 
   /** Runs the action, on any thread, if the site had no successor at this call. */
-  void whenConfirmed(Runnable action) {
+  @InternalApi
+  public void whenConfirmed(Runnable action) {
     if (network instanceof SiteNetwork own && own.run() != null) {
       own.run().whenConfirmed(action);
     } else {
@@ -58,7 +64,8 @@ public record TxSetup(
   }
 
   /** None on a network that is the application's own. */
-  Hints hints() {
+  @InternalApi
+  public Hints hints() {
     return network instanceof SiteNetwork own ? own.hints() : Hints.NONE;
   }
 
@@ -66,31 +73,37 @@ public record TxSetup(
    * Whether to stop waiting for a process. A suspicion counts only after some repeats of a message,
    * so that a false one lets quick transactions through.
    */
-  boolean seemsLost(Address process, long waitingSince) {
+  @InternalApi
+  public boolean seemsLost(Address process, long waitingSince) {
     return hasPassed(settings().longestPause(), waitingSince) && hints().suspects(process.node());
   }
 
-  long now() {
+  @InternalApi
+  public long now() {
     return clock.monotonicNanos();
   }
 
-  boolean hasPassed(Duration time, long since) {
+  @InternalApi
+  public boolean hasPassed(Duration time, long since) {
     return isOver(since + time.toNanos());
   }
 
   /** Why a site ends a transaction that has not voted since its client began it there. */
-  Optional<Refused> whyNotWait(Site site, Address client, long since) {
+  @InternalApi
+  public Optional<Refused> whyNotWait(Site site, Address client, long since) {
     if (hasPassed(settings.timeLimit(), since)) {
       return Optional.of(Ended.overTime(site));
     }
     return seemsLost(client, since) ? Optional.of(Ended.clientLost(site)) : Optional.empty();
   }
 
-  long after(Duration time) {
+  @InternalApi
+  public long after(Duration time) {
     return clock.monotonicNanos() + time.toNanos();
   }
 
-  boolean isOver(long deadline) {
+  @InternalApi
+  public boolean isOver(long deadline) {
     return clock.monotonicNanos() - deadline >= 0;
   }
 }

@@ -1,6 +1,11 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.XaBranch.State;
+import dev.troupe.tx.client.Attempt;
+import dev.troupe.tx.xa.BranchXid;
+import dev.troupe.tx.xa.XaBranch;
+import dev.troupe.tx.xa.XaBranch.State;
+import dev.troupe.tx.xa.XaPool;
+import dev.troupe.tx.xa.XaSession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAResource;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A database as a {@link Resource}, by its driver's {@link XAResource}. Any thread may call.
@@ -33,7 +39,7 @@ public final class XaDatabase implements Resource {
     T run(Connection connection) throws SQLException;
   }
 
-  final XaPool pool;
+  @InternalApi public final XaPool pool;
 
   private final Site site;
   private final Executor blocking;
@@ -134,21 +140,25 @@ public final class XaDatabase implements Resource {
   }
 
   /** The identity of the coordinator, for the branches that begin from here on. */
-  void markWith(long identity) {
+  @InternalApi
+  public void markWith(long identity) {
     mark = identity;
   }
 
-  long receipt(TxId id) {
+  @InternalApi
+  public long receipt(TxId id) {
     return branch(id).receipt();
   }
 
   /** What the participant knows of a branch that an earlier incarnation has prepared. */
-  void expect(TxId id, boolean seenPrepared, long receipt) {
+  @InternalApi
+  public void expect(TxId id, boolean seenPrepared, long receipt) {
     branches.putIfAbsent(id, newBranch(id, seenPrepared ? State.PREPARED : State.UNKNOWN, receipt));
   }
 
   /** For a branch with a heuristic outcome, once that is on record elsewhere. */
-  CompletionStage<?> forget(TxId id) {
+  @InternalApi
+  public CompletionStage<?> forget(TxId id) {
     return call(
         () -> {
           branch(id).forget();

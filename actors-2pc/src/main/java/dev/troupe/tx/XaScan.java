@@ -1,7 +1,9 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.xa.BranchXid;
 import java.util.AbstractList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What {@link XaDatabase#recover} returns. The participant reaches the database through it, so a
@@ -9,11 +11,12 @@ import java.util.List;
  *
  * <p>As a list it leaves out the branches that bear another coordinator's mark.
  */
-final class XaScan extends AbstractList<TxId> {
-  final XaDatabase database;
+@InternalApi
+public final class XaScan extends AbstractList<TxId> {
+  public final XaDatabase database;
 
   /** The prepared branches of all sites of this name. */
-  final List<BranchXid> branches;
+  public final List<BranchXid> branches;
 
   private final List<TxId> ids;
 

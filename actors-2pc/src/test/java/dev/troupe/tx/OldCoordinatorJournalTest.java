@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.net.NetKryo;
+import dev.troupe.tx.coordinator.CoordinatorState;
+import dev.troupe.tx.protocol.TxEvent;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.tx.coordinator.TransactionCoordinator;
+import dev.troupe.tx.resource.ResourceManager;
 import java.nio.file.Path;
 import java.sql.Statement;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** One life of one copy of the README's application. All copies have the same names. */
-final class Shop {
+public final class Shop {
   final ActorSystem<Void> system;
   final TxSetup setup;
   final Site ledger;
@@ -38,7 +40,8 @@ final class Shop {
   final AtomicInteger scans = new AtomicInteger();
 
   /** What stands between the participant and a commit of the database. */
-  volatile Function<Supplier<CompletionStage<?>>, CompletionStage<?>> aroundCommit = Supplier::get;
+  public volatile Function<Supplier<CompletionStage<?>>, CompletionStage<?>> aroundCommit =
+      Supplier::get;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final DataLane lane;
@@ -96,7 +99,7 @@ final class Shop {
             system.executionContext());
   }
 
-  CompletableFuture<Boolean> run(String sql) {
+  public CompletableFuture<Boolean> run(String sql) {
     return transactions.run(tx -> execute(tx, sql)).toCompletableFuture();
   }
 
@@ -110,7 +113,7 @@ final class Shop {
         });
   }
 
-  List<HeuristicOutcome> heuristics() {
+  public List<HeuristicOutcome> heuristics() {
     return transactions.heuristicOutcomes(setup.coordinator()).toCompletableFuture().join();
   }
 
@@ -122,7 +125,7 @@ final class Shop {
     return TxMeters.of(system);
   }
 
-  void stop() {
+  public void stop() {
     if (!threads.isShutdown()) {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().join();

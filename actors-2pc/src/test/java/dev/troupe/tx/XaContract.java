@@ -10,8 +10,14 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.troupe.testing.Await;
-import dev.troupe.tx.TxEvent.Committed;
-import dev.troupe.tx.TxEvent.Started;
+import dev.troupe.tx.protocol.TxEvent;
+import dev.troupe.tx.protocol.TxEvent.Committed;
+import dev.troupe.tx.protocol.TxEvent.Started;
+import dev.troupe.tx.xa.BranchXid;
+import dev.troupe.tx.xa.BranchXidTest;
+import dev.troupe.tx.xa.XaBranch;
+import dev.troupe.tx.xa.XaPool;
+import dev.troupe.tx.xa.XaSession;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -49,8 +55,8 @@ import org.slf4j.LoggerFactory;
 
 /** What holds with any real database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-abstract class XaContract {
-  static final String SALE = "insert into sales values (1)";
+public abstract class XaContract {
+  public static final String SALE = "insert into sales values (1)";
 
   @TempDir Path folder;
 
@@ -67,13 +73,13 @@ abstract class XaContract {
         }
       };
 
-  abstract XADataSource source();
+  public abstract XADataSource source();
 
   /** Whether the database can tell how a branch has ended. */
-  abstract boolean tells();
+  public abstract boolean tells();
 
   /** Ends the sessions of an application that has died, as far as they matter. */
-  abstract void dropSessions() throws SQLException;
+  public abstract void dropSessions() throws SQLException;
 
   @BeforeEach
   void createTable() throws SQLException {
@@ -96,12 +102,12 @@ abstract class XaContract {
     return shop;
   }
 
-  Shop start(XADataSource source) {
+  public Shop start(XADataSource source) {
     return shop("journal", source).startCoordinator().startLedger();
   }
 
   /** The transaction has committed, and the database's branch is prepared until the gate opens. */
-  Shop startWithDecidedSale(CompletableFuture<?> gate) {
+  public Shop startWithDecidedSale(CompletableFuture<?> gate) {
     Shop shop = start(source());
     shop.aroundCommit = commit -> gate.thenCompose(open -> commit.get());
     shop.run(SALE).join();
@@ -465,7 +471,7 @@ abstract class XaContract {
     return shop.inDoubt(shop.ledger).stream().map(Unfinished::id).toList();
   }
 
-  void assertQuietWithSales(Shop shop, int sales) throws SQLException {
+  public void assertQuietWithSales(Shop shop, int sales) throws SQLException {
     awaitSettled(shop);
     assertThat(sql("select count(*) from sales")).isEqualTo(sales);
     assertThat(shop.heuristics()).isEmpty();
@@ -473,7 +479,7 @@ abstract class XaContract {
     assertThat(endByHand(false)).as("branches left prepared").isZero();
   }
 
-  static void awaitSettled(Shop shop) {
+  public static void awaitSettled(Shop shop) {
     Await.until(
         () ->
             shop.inDoubt(shop.setup.coordinator()).isEmpty()
@@ -481,7 +487,7 @@ abstract class XaContract {
   }
 
   /** Ends all prepared branches as an administrator would, and counts them. */
-  int endByHand(boolean commit) throws SQLException {
+  public int endByHand(boolean commit) throws SQLException {
     try (XaSession session = XaSession.open(source())) {
       int ended = 0;
       for (Xid xid : session.xa().recover(XAResource.TMSTARTRSCAN)) {
@@ -499,7 +505,7 @@ abstract class XaContract {
     }
   }
 
-  int sql(String text) throws SQLException {
+  public int sql(String text) throws SQLException {
     try (XaSession session = XaSession.open(source());
         Statement statement = session.statements().createStatement()) {
       ResultSet rows = statement.execute(text) ? statement.getResultSet() : null;
@@ -546,13 +552,13 @@ abstract class XaContract {
   }
 
   /** Stands for one call of a driver's {@link XAResource}. */
-  interface Driver {
+  public interface Driver {
     Object call(String method, Object[] arguments, XAResource real, Callable<Object> asUsual)
         throws Exception;
   }
 
   /** The real database, behind a driver that behaves otherwise. */
-  XADataSource sourceWith(Driver driver) {
+  public XADataSource sourceWith(Driver driver) {
     return wrap(XADataSource.class, source(), driver);
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class XaH2Test extends XaContract {
 
   @Override
-  JdbcDataSource source() {
+  public JdbcDataSource source() {
     JdbcDataSource source = new JdbcDataSource();
     source.setURL("jdbc:h2:" + folder.resolve("ledger") + ";WRITE_DELAY=0;DB_CLOSE_DELAY=-1");
     source.setUser("sa");
@@ -28,12 +28,12 @@ class XaH2Test extends XaContract {
   }
 
   @Override
-  boolean tells() {
+  public boolean tells() {
     return false;
   }
 
   @Override
-  void dropSessions() throws SQLException {
+  public void dropSessions() throws SQLException {
     sql("shutdown immediately");
   }
 

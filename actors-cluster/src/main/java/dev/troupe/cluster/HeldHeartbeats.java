@@ -2,7 +2,7 @@ package dev.troupe.cluster;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.NodeClock;
-import dev.troupe.raft.NodeBeat;
+import dev.troupe.raft.transport.NodeBeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.cluster.voters.KnownVoters;
-import dev.troupe.journal.TextFile;
+import dev.troupe.journal.disk.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.troupe.cluster;
 
 import dev.troupe.journal.Disk;
-import dev.troupe.journal.OpenFolder;
+import dev.troupe.journal.disk.OpenFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

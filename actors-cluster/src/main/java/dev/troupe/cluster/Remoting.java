@@ -7,7 +7,7 @@ import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.NodeClock;
-import dev.troupe.raft.NodeBeat;
+import dev.troupe.raft.transport.NodeBeat;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.NodeClock;
-import dev.troupe.raft.NodeBeat;
+import dev.troupe.raft.transport.NodeBeat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,14 @@
 package dev.troupe.craq;
 
+import dev.troupe.craq.chain.Journal;
+import dev.troupe.craq.protocol.Caller;
+import dev.troupe.craq.protocol.Chain;
+import dev.troupe.craq.protocol.Command;
+import dev.troupe.craq.protocol.Configuration;
+import dev.troupe.craq.protocol.CraqMessage;
+import dev.troupe.craq.protocol.SavedLog;
+import dev.troupe.craq.protocol.Sessions;
+import dev.troupe.craq.protocol.Write;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;

@@ -1,6 +1,7 @@
 package dev.troupe.craq;
 
 import com.typesafe.config.Config;
+import dev.troupe.craq.store.Rows;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import org.apache.pekko.annotation.InternalApi;
@@ -28,7 +29,7 @@ public record CraqSettings(
     long evictAtBytes,
     String journalPlugin) {
 
-  static final String DISPATCHER = "troupe.craq.dispatcher";
+  public static final String DISPATCHER = "troupe.craq.dispatcher";
   private static final long MIB = 1 << 20;
   private static final int TICKS_PER_LEASE = 12;
   private static final Duration LONGEST_TICK = Duration.ofMillis(100);
@@ -88,7 +89,7 @@ public record CraqSettings(
   }
 
   /** Every second tick is a heartbeat. */
-  Duration tick() {
+  public Duration tick() {
     Duration part = lease.dividedBy(TICKS_PER_LEASE);
     return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
   }

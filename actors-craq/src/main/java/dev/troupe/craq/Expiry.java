@@ -2,6 +2,7 @@ package dev.troupe.craq;
 
 import java.time.Duration;
 import java.time.Instant;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * When an item ends, by the clock of its chain's head.
@@ -25,7 +26,8 @@ public record Expiry(long millis, boolean relative) {
     return new Expiry(Math.max(1, time.toEpochMilli()), false);
   }
 
-  long atMillis(long nowMillis) {
+  @InternalApi
+  public long atMillis(long nowMillis) {
     return relative ? nowMillis + Math.min(millis, Long.MAX_VALUE - nowMillis) : millis;
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.craq;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * One version of what a key holds.
  *
@@ -17,7 +19,8 @@ public record Item(byte[] value, int flags, long expiresAtMillis, long token) {
     return expiresAtMillis == 0 ? Expiry.NEVER : new Expiry(expiresAtMillis, false);
   }
 
-  boolean isExpired(long nowMillis) {
+  @InternalApi
+  public boolean isExpired(long nowMillis) {
     return expiresAtMillis != 0 && expiresAtMillis <= nowMillis;
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The name of an item.
@@ -28,7 +29,8 @@ public record Key(byte[] bytes) {
   }
 
   /** Part of the stored format. The multiplication spreads keys that differ only in a counter. */
-  int chain(int chains) {
+  @InternalApi
+  public int chain(int chains) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, bytes.length);
     return (int) (((crc.getValue() * 0x9E3779B97F4A7C15L) >>> 33) % chains);

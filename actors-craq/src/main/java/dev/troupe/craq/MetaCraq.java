@@ -3,7 +3,7 @@ package dev.troupe.craq;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The client with the further calls that memcached's meta commands need; see {@link Marks}. */
+/** The client with the further calls that memcached's meta commands need; see {@code Marks}. */
 @InternalApi
 public interface MetaCraq extends Craq {
   /** Adds an empty item that is claimed; else {@code EXISTS}. */

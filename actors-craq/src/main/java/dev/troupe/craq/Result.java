@@ -1,5 +1,7 @@
 package dev.troupe.craq;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * The answer to a write. Unless the status is {@code DONE}, the write has changed nothing.
  *
@@ -22,7 +24,8 @@ public record Result(Status status, long token, long number) {
     NO_ROOM
   }
 
-  static Result of(Status status) {
+  @InternalApi
+  public static Result of(Status status) {
     return new Result(status, 0, 0);
   }
 

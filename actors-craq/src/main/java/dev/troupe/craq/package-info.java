@@ -3,7 +3,7 @@
  * (van Renesse and Schneider, OSDI 2004; cited as CR) and "Object Storage on CRAQ" (Terrace and
  * Freedman, USENIX ATC 2009; cited as CRAQ).
  *
- * <p>Begin with {@link dev.troupe.craq.Craq}, the client. The protocol is in {@code Head}, {@code
- * Middle} and {@code Tail}, and {@code ChainRules} decides how the manager changes a chain.
+ * <p>Begin with {@link dev.troupe.craq.Craq}, the client. The members' states are in the package
+ * {@code chain}, and the {@code manager} changes the chains.
  */
 package dev.troupe.craq;

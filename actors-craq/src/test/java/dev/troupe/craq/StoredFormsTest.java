@@ -2,8 +2,12 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.craq.Chain.Copy;
-import dev.troupe.craq.Store.Row;
+import dev.troupe.craq.manager.Placement;
+import dev.troupe.craq.protocol.Chain;
+import dev.troupe.craq.protocol.Chain.Copy;
+import dev.troupe.craq.protocol.Configuration;
+import dev.troupe.craq.store.Rows;
+import dev.troupe.craq.store.Store.Row;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.testkit.forms.StoredForms;

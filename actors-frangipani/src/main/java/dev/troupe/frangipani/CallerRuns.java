@@ -29,7 +29,7 @@ public final class CallerRuns extends ExecutorServiceConfigurator {
   }
 
   /** Makes a call, and then does the work of the mailbox that it has woken. */
-  static <T> T lending(Supplier<T> call) {
+  public static <T> T lending(Supplier<T> call) {
     Offer offer = OFFER.get();
     offer.open = true;
     try {

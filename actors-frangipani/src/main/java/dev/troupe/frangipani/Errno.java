@@ -3,7 +3,7 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The error numbers of Linux with which a call of a {@link Vfs} fails. */
+/** The error numbers of Linux with which a call of a {@code Vfs} fails. */
 @InternalApi
 public enum Errno {
   EPERM(1),

@@ -14,7 +14,7 @@ public enum FileKind {
   BLOCK_DEVICE('b', 0060000);
 
   /** On the disk. */
-  final char code;
+  @InternalApi public final char code;
 
   private final int type;
 
@@ -34,7 +34,8 @@ public enum FileKind {
     return type;
   }
 
-  static FileKind of(int code) throws IOException {
+  @InternalApi
+  public static FileKind of(int code) throws IOException {
     for (FileKind kind : values()) {
       if (kind.code == code) {
         return kind;

@@ -8,6 +8,17 @@ import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.frangipani.petal.Usage;
 import dev.troupe.frangipani.rescue.Rescue;
 import dev.troupe.frangipani.rescue.RescueFolder;
+import dev.troupe.frangipani.workstation.Call;
+import dev.troupe.frangipani.workstation.Confinement;
+import dev.troupe.frangipani.workstation.FileRules;
+import dev.troupe.frangipani.workstation.Lookup;
+import dev.troupe.frangipani.workstation.Mount;
+import dev.troupe.frangipani.workstation.NameRules;
+import dev.troupe.frangipani.workstation.Operation;
+import dev.troupe.frangipani.workstation.Ownership;
+import dev.troupe.frangipani.workstation.SnapshotCalls;
+import dev.troupe.frangipani.workstation.Transaction;
+import dev.troupe.frangipani.workstation.Workstation;
 import dev.troupe.net.Failures;
 import dev.troupe.net.NodeWorld;
 import dev.troupe.net.users.Login;
@@ -397,11 +408,13 @@ public final class FrangipaniClient {
     return system.executionContext();
   }
 
-  CompletionStage<Void> change(String subject, Consumer<Transaction> work) {
+  @InternalApi
+  public CompletionStage<Void> change(String subject, Consumer<Transaction> work) {
     return run(subject, Operation.of(work));
   }
 
-  <T> CompletionStage<T> run(String subject, Operation<T> operation) {
+  @InternalApi
+  public <T> CompletionStage<T> run(String subject, Operation<T> operation) {
     Operation<T> work =
         privileged
             ? tx -> operation.run(tx.privileged())
@@ -409,7 +422,8 @@ public final class FrangipaniClient {
     return call(subject, work::execute);
   }
 
-  <T> CompletionStage<T> call(String subject, BiConsumer<Mount, Call<T>> work) {
+  @InternalApi
+  public <T> CompletionStage<T> call(String subject, BiConsumer<Mount, Call<T>> work) {
     return submit(subject, settings.workstation().maxCalls(), work);
   }
 
@@ -425,7 +439,8 @@ public final class FrangipaniClient {
    * Completes the caller's own future. Callbacks attached to it beforehand run on the workstation's
    * actor, before it takes its next message.
    */
-  <T> CompletionStage<T> submit(
+  @InternalApi
+  public <T> CompletionStage<T> submit(
       String subject, BiConsumer<Mount, Call<T>> work, CompletableFuture<T> result) {
     Long number = calls.incrementAndGet();
     underWay.put(number, result);

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.petal.Snapshot;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A call has failed. Unless it was a sync, an unmount or about a snapshot, it has changed nothing.
@@ -37,11 +38,13 @@ public final class FrangipaniException extends RuntimeException {
       this.text = text;
     }
 
-    FrangipaniException at(String subject) {
+    @InternalApi
+    public FrangipaniException at(String subject) {
       return new FrangipaniException(this, subject, text, null);
     }
 
-    FrangipaniException at(String subject, String detail) {
+    @InternalApi
+    public FrangipaniException at(String subject, String detail) {
       return new FrangipaniException(this, subject, text + ": " + detail, null);
     }
   }

@@ -1,6 +1,10 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.fsck.FsckRules;
+import dev.troupe.frangipani.fsck.MetadataScan;
+import dev.troupe.frangipani.layout.Inode;
 import dev.troupe.frangipani.petal.Snapshot;
+import dev.troupe.frangipani.workstation.LiveMount;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

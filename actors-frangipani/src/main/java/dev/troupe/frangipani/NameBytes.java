@@ -77,7 +77,7 @@ public final class NameBytes {
   }
 
   /** Whether {@link #decode} can give this string. Any other would be a second spelling. */
-  static boolean isCanonical(String name) {
+  public static boolean isCanonical(String name) {
     return decode(encode(name)).equals(name);
   }
 
@@ -85,7 +85,7 @@ public final class NameBytes {
     return point >= ESCAPE + 0x80 && point <= ESCAPE + 0xFF;
   }
 
-  static boolean isTooLong(String name) {
+  public static boolean isTooLong(String name) {
     return 3 * name.length() > MAX_NAME_BYTES && NameBytes.encode(name).length > MAX_NAME_BYTES;
   }
 }

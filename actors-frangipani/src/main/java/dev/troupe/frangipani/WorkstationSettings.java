@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /** {@code troupe.frangipani.workstation}; {@code reference.conf} explains each value. */
 public record WorkstationSettings(
@@ -19,14 +20,16 @@ public record WorkstationSettings(
     return cache + 400L * maxLocks;
   }
 
-  long dirtyLimit() {
+  @InternalApi
+  public long dirtyLimit() {
     return Math.min(cache / 4, 64 << 20);
   }
 
   /**
    * Of the bytes of files in one log record: they are written twice, and a recoverer reads them.
    */
-  long loggedLimit() {
+  @InternalApi
+  public long loggedLimit() {
     return Math.min(dirtyLimit(), 2 << 20);
   }
 }

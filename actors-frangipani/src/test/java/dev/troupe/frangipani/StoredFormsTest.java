@@ -2,9 +2,15 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.layout.Bucket;
+import dev.troupe.frangipani.layout.Inode;
+import dev.troupe.frangipani.layout.Layout;
+import dev.troupe.frangipani.layout.LogRecord;
+import dev.troupe.frangipani.layout.Segment;
 import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.Put;
+import dev.troupe.frangipani.workstation.Directory;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.net.NetKryo;
 import dev.troupe.testkit.forms.StoredForms;

@@ -3,7 +3,9 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.client.Asks;
+import dev.troupe.gfs.client.Concatenation;
 import dev.troupe.gfs.client.GfsClient;
+import dev.troupe.gfs.client.NamespaceCalls;
 import dev.troupe.gfs.client.ReadRules;
 import dev.troupe.gfs.client.Reads;
 import dev.troupe.gfs.client.Rules;
@@ -12,6 +14,7 @@ import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.objects.ObjectClient;
 import dev.troupe.gfs.objects.ObjectStore;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.net.Address;
 import java.nio.ByteBuffer;
@@ -85,7 +88,8 @@ final class ConnectedGfs extends NamespaceCalls {
   }
 
   @Override
-  CompletionStage<Answer> askMaster(String path, BiFunction<Address, Long, MasterRequest> request) {
+  public CompletionStage<Answer> askMaster(
+      String path, BiFunction<Address, Long, MasterRequest> request) {
     return client.askMaster(path, request);
   }
 

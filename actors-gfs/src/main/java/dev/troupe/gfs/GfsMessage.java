@@ -1,6 +1,10 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.merge.FolderMerge;
+import dev.troupe.gfs.protocol.ChunkPlace;
+import dev.troupe.gfs.protocol.DataId;
+import dev.troupe.gfs.protocol.Lease;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;

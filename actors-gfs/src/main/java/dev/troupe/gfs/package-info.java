@@ -3,8 +3,8 @@
  * numbers in comments are the paper's.
  *
  * <p>Applications begin at {@link dev.troupe.gfs.Gfs}. {@link dev.troupe.gfs.GfsMessage} is what
- * the participants say to each other, and {@link dev.troupe.gfs.GfsEvent} what survives a crash of
- * the master. Each role has a package: {@code master}, {@code chunkserver} and {@code client}. The
+ * the participants say to each other, and {@code protocol.GfsEvent} what survives a crash of the
+ * master. Each role has a package: {@code master}, {@code chunkserver} and {@code client}. The
  * package {@code objects} adds what S3 needs.
  *
  * <p>Where it differs from the paper:

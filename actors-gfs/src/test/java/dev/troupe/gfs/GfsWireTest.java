@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.WholeCheckpoints;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTables;
 import dev.troupe.net.Address;

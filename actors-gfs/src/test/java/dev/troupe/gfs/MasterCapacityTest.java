@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.client.ClientView;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,8 @@ import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.RenewDraft;
+import dev.troupe.gfs.protocol.Lease;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -16,6 +16,7 @@ import dev.troupe.gfs.GfsMessage.Undelete;
 import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.master.chunks.GarbageRules;
 import dev.troupe.gfs.master.chunks.Servers;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;

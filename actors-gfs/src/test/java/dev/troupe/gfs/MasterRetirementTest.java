@@ -9,6 +9,7 @@ import dev.troupe.gfs.GfsMessage.CreateReplica;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.VerifyReplica;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.Retire;

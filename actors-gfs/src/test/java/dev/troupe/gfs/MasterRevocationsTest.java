@@ -12,6 +12,7 @@ import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.GfsMessage.Status;
+import dev.troupe.gfs.protocol.Lease;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

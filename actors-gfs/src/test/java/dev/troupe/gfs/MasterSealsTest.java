@@ -12,6 +12,7 @@ import dev.troupe.gfs.GfsMessage.Snapshot;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
+import dev.troupe.gfs.protocol.Lease;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -20,6 +20,7 @@ import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.common.PackedListing;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;

@@ -14,6 +14,8 @@ import dev.troupe.gfs.master.MasterNode;
 import dev.troupe.gfs.master.Peers;
 import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.log.Standby;
+import dev.troupe.gfs.protocol.ChunkPlace;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.gfs.protocol.OnBehalf;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
@@ -36,7 +38,7 @@ public final class MasterWorld implements AutoCloseable {
   public final TreeMap<String, ScriptedChunkServer> servers = new TreeMap<>();
 
   /** All answers that the client got, in order. */
-  final List<Answer> answers = new ArrayList<>();
+  public final List<Answer> answers = new ArrayList<>();
 
   /** What the master told last. */
   public MasterStatus status;
@@ -105,7 +107,7 @@ public final class MasterWorld implements AutoCloseable {
   }
 
   /** Sends a request once, and does not wait. */
-  long tell(LongFunction<MasterRequest> request) {
+  public long tell(LongFunction<MasterRequest> request) {
     long id = ++lastId;
     tell(request.apply(id));
     return id;
@@ -115,7 +117,7 @@ public final class MasterWorld implements AutoCloseable {
     tellMaster(OnBehalf.bundled(List.of(request)));
   }
 
-  void tellMaster(GfsMessage.ToMaster message) {
+  public void tellMaster(GfsMessage.ToMaster message) {
     sim.node("client").tell(message);
   }
 
@@ -182,7 +184,7 @@ public final class MasterWorld implements AutoCloseable {
     return ((GfsMessage.Places) answer).chunks().get(0);
   }
 
-  FileStatus records(String path) {
+  public FileStatus records(String path) {
     return ((Status) ask(id -> new CreateRecords(CLIENT, id, path, 0, 0))).file();
   }
 

@@ -10,6 +10,7 @@ import dev.troupe.gfs.GfsMessage.Registered;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.Unknown;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class ScriptedChunkServer {
 
-  final String node;
+  public final String node;
   final String rack;
 
   /** Its disk. */
@@ -40,7 +41,7 @@ public final class ScriptedChunkServer {
   final List<Long> damaged = new ArrayList<>();
 
   /** All orders that it got, repeated ones once. */
-  final TreeMap<Long, ReplicaOrder> orders = new TreeMap<>();
+  public final TreeMap<Long, ReplicaOrder> orders = new TreeMap<>();
 
   final List<ReplicaReport> deleted = new ArrayList<>();
   final List<Long> extended = new ArrayList<>();
@@ -49,7 +50,7 @@ public final class ScriptedChunkServer {
   public Predicate<ReplicaOrder> deaf = order -> false;
 
   /** Orders that it cannot do. */
-  Predicate<ReplicaOrder> failing = order -> false;
+  public Predicate<ReplicaOrder> failing = order -> false;
 
   long freeBytes = 10L << 30;
 
@@ -167,7 +168,7 @@ public final class ScriptedChunkServer {
   }
 
   /** Bytes arrive at this replica. */
-  void grow(long handle, long length) {
+  public void grow(long handle, long length) {
     replicas.computeIfPresent(
         handle, (key, old) -> new ReplicaReport(handle, old.version(), length));
   }

@@ -1,11 +1,13 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.MapReduceMessage.ListLogs;
-import dev.troupe.mapreduce.MapReduceMessage.LogList;
-import dev.troupe.mapreduce.MapReduceMessage.LogPiece;
-import dev.troupe.mapreduce.MapReduceMessage.ReadLog;
-import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.client.RequestRepeater;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ListLogs;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.LogList;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.LogPiece;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ReadLog;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ToClient;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.nio.charset.StandardCharsets;

@@ -3,9 +3,9 @@
  * played by typed actors. Section numbers in comments are the paper's.
  *
  * <p>Applications begin at {@link dev.troupe.mapreduce.MapReduceClient} and the package {@code
- * api}. {@link dev.troupe.mapreduce.MapReduceMessage} is what the participants say to each other,
- * and {@link dev.troupe.mapreduce.MapReduceEvent} what survives a crash. Each role has a package:
- * {@code registry}, {@code coordinator} and {@code worker}. The package {@code task} runs one task.
+ * api}. {@code protocol.MapReduceMessage} is what the participants say to each other, and {@code
+ * protocol.MapReduceEvent} what survives a crash. Each role has a package: {@code registry}, {@code
+ * coordinator} and {@code worker}. The package {@code task} runs one task.
  *
  * <p>Where it differs from the paper:
  *

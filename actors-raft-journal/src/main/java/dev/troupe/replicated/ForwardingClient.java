@@ -4,6 +4,8 @@ import dev.troupe.raft.CallFailure;
 import dev.troupe.replicated.NodeMessage.Forward;
 import dev.troupe.replicated.NodeMessage.Forwarded;
 import dev.troupe.replicated.NodeMessage.NotForwarded;
+import dev.troupe.replicated.protocol.Parts;
+import dev.troupe.replicated.protocol.Transport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.troupe.replicated;
 import dev.troupe.replicated.NodeMessage.Forward;
 import dev.troupe.replicated.NodeMessage.Forwarded;
 import dev.troupe.replicated.NodeMessage.NotForwarded;
+import dev.troupe.replicated.protocol.Parts;
+import dev.troupe.replicated.protocol.Transport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;

@@ -24,12 +24,12 @@ interface GroupAccess {
               }
 
               @Override
-              protected void onReply(byte[] reply) {
+              public void onReply(byte[] reply) {
                 then.accept(new Outcome(reply, null));
               }
 
               @Override
-              protected void onFailure(CallFailure failure) {
+              public void onFailure(CallFailure failure) {
                 then.accept(new Outcome(null, failure));
               }
             });

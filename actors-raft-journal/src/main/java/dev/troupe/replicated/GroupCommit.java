@@ -2,7 +2,7 @@ package dev.troupe.replicated;
 
 import dev.troupe.raft.RaftClock;
 import dev.troupe.replicated.GroupAccess.Outcome;
-import dev.troupe.replicated.GroupMessage.Batch;
+import dev.troupe.replicated.protocol.GroupMessage.Batch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

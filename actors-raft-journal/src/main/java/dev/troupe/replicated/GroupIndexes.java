@@ -1,17 +1,18 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.Annexed;
-import dev.troupe.replicated.GroupMessage.Found;
-import dev.troupe.replicated.GroupMessage.ListStreams;
-import dev.troupe.replicated.GroupMessage.ReadFeed;
-import dev.troupe.replicated.GroupMessage.ReadGeneration;
-import dev.troupe.replicated.GroupMessage.ReadRows;
-import dev.troupe.replicated.GroupMessage.Sweep;
-import dev.troupe.replicated.GroupMessage.Swept;
+import dev.troupe.journal.stream.Annexed;
 import dev.troupe.replicated.index.Annex;
 import dev.troupe.replicated.index.FeedPage;
 import dev.troupe.replicated.index.Generation;
 import dev.troupe.replicated.index.Listing;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Found;
+import dev.troupe.replicated.protocol.GroupMessage.ListStreams;
+import dev.troupe.replicated.protocol.GroupMessage.ReadFeed;
+import dev.troupe.replicated.protocol.GroupMessage.ReadGeneration;
+import dev.troupe.replicated.protocol.GroupMessage.ReadRows;
+import dev.troupe.replicated.protocol.GroupMessage.Sweep;
+import dev.troupe.replicated.protocol.GroupMessage.Swept;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

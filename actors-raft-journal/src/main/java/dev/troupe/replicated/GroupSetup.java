@@ -1,11 +1,13 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.KeptSettings;
 import dev.troupe.journal.TroupeJournal;
+import dev.troupe.journal.disk.KeptSettings;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
+import dev.troupe.replicated.machine.RocksMachine;
+import dev.troupe.replicated.protocol.Transport;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Function;

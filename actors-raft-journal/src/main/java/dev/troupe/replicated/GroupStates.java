@@ -1,14 +1,17 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.StateStore;
-import dev.troupe.journal.StoredEvent;
-import dev.troupe.replicated.GroupMessage.Append;
-import dev.troupe.replicated.GroupMessage.Batch;
-import dev.troupe.replicated.GroupMessage.DeleteEvents;
-import dev.troupe.replicated.GroupMessage.Done;
-import dev.troupe.replicated.GroupMessage.Entries;
-import dev.troupe.replicated.GroupMessage.Events;
-import dev.troupe.replicated.GroupMessage.ReadEvents;
+import dev.troupe.journal.stream.StateStore;
+import dev.troupe.journal.stream.StoredEvent;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Append;
+import dev.troupe.replicated.protocol.GroupMessage.Batch;
+import dev.troupe.replicated.protocol.GroupMessage.DeleteEvents;
+import dev.troupe.replicated.protocol.GroupMessage.Done;
+import dev.troupe.replicated.protocol.GroupMessage.Entries;
+import dev.troupe.replicated.protocol.GroupMessage.Events;
+import dev.troupe.replicated.protocol.GroupMessage.ReadEvents;
+import dev.troupe.replicated.protocol.RunningActor;
+import dev.troupe.replicated.protocol.SingletonPaths;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,9 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.Streams;
-import dev.troupe.replicated.GroupMessage.OfWriter;
+import dev.troupe.journal.stream.Streams;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.OfWriter;
+import dev.troupe.replicated.protocol.SingletonPaths;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.pekko.actor.ActorRef;

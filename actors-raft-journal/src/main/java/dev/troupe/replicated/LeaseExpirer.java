@@ -1,9 +1,10 @@
 package dev.troupe.replicated;
 
-import dev.troupe.replicated.GroupMessage.Expire;
-import dev.troupe.replicated.GroupMessage.Granted;
-import dev.troupe.replicated.GroupMessage.Leases;
-import dev.troupe.replicated.GroupMessage.ListLeases;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Expire;
+import dev.troupe.replicated.protocol.GroupMessage.Granted;
+import dev.troupe.replicated.protocol.GroupMessage.Leases;
+import dev.troupe.replicated.protocol.GroupMessage.ListLeases;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,11 @@
 package dev.troupe.replicated;
 
-import dev.troupe.replicated.GroupMessage.Acquire;
-import dev.troupe.replicated.GroupMessage.Granted;
-import dev.troupe.replicated.GroupMessage.Refused;
-import dev.troupe.replicated.GroupMessage.Release;
-import dev.troupe.replicated.GroupMessage.Renew;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Acquire;
+import dev.troupe.replicated.protocol.GroupMessage.Granted;
+import dev.troupe.replicated.protocol.GroupMessage.Refused;
+import dev.troupe.replicated.protocol.GroupMessage.Release;
+import dev.troupe.replicated.protocol.GroupMessage.Renew;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

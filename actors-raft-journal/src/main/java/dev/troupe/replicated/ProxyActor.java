@@ -1,12 +1,15 @@
 package dev.troupe.replicated;
 
-import dev.troupe.replicated.GroupMessage.Active;
-import dev.troupe.replicated.GroupMessage.FindActive;
 import dev.troupe.replicated.NodeMessage.Deliver;
 import dev.troupe.replicated.NodeMessage.Delivered;
 import dev.troupe.replicated.NodeMessage.NotDelivered;
 import dev.troupe.replicated.NodeMessage.Ping;
 import dev.troupe.replicated.NodeMessage.Pong;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Active;
+import dev.troupe.replicated.protocol.GroupMessage.FindActive;
+import dev.troupe.replicated.protocol.SingletonPaths;
+import dev.troupe.replicated.protocol.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

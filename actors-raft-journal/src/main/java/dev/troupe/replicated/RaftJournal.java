@@ -1,7 +1,7 @@
 package dev.troupe.replicated;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.StreamJournal;
+import dev.troupe.journal.plugin.StreamJournal;
 
 /**
  * The journal plugin {@code troupe.replicated.journal}: an event is acknowledged when a majority of

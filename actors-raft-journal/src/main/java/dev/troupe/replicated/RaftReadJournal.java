@@ -1,7 +1,7 @@
 package dev.troupe.replicated;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.StreamReadJournalProvider;
+import dev.troupe.journal.plugin.StreamReadJournalProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** The plugin that gives a {@link dev.troupe.journal.TroupeReadJournal} of the group's events. */

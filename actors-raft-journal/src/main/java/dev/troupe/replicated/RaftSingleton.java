@@ -1,5 +1,7 @@
 package dev.troupe.replicated;
 
+import dev.troupe.replicated.protocol.RunningActor;
+import dev.troupe.replicated.protocol.SingletonPaths;
 import java.util.function.Function;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,7 +1,7 @@
 package dev.troupe.replicated;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.StateStoreProvider;
+import dev.troupe.journal.plugin.StateStoreProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** The plugin that keeps the states of DurableStateBehavior in the group. */

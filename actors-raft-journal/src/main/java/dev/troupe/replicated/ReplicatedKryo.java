@@ -6,6 +6,11 @@ import dev.troupe.replicated.index.Annex;
 import dev.troupe.replicated.index.FeedPage;
 import dev.troupe.replicated.index.Generation;
 import dev.troupe.replicated.index.Listing;
+import dev.troupe.replicated.machine.BlobTable;
+import dev.troupe.replicated.machine.EventTable;
+import dev.troupe.replicated.machine.FeedTable;
+import dev.troupe.replicated.machine.GenerationTable;
+import dev.troupe.replicated.protocol.GroupMessage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of this module's messages and rows, which never change. */

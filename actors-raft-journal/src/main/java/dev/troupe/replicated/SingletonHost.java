@@ -1,14 +1,17 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.EventCodec;
-import dev.troupe.replicated.GroupMessage.Active;
-import dev.troupe.replicated.GroupMessage.Claim;
-import dev.troupe.replicated.GroupMessage.FindActive;
+import dev.troupe.journal.stream.EventCodec;
 import dev.troupe.replicated.NodeMessage.Deliver;
 import dev.troupe.replicated.NodeMessage.Delivered;
 import dev.troupe.replicated.NodeMessage.NotDelivered;
 import dev.troupe.replicated.NodeMessage.Ping;
 import dev.troupe.replicated.NodeMessage.Pong;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Active;
+import dev.troupe.replicated.protocol.GroupMessage.Claim;
+import dev.troupe.replicated.protocol.GroupMessage.FindActive;
+import dev.troupe.replicated.protocol.RunningActor;
+import dev.troupe.replicated.protocol.SingletonPaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.troupe.replicated;
 
-import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.stream.EventCodec;
 import dev.troupe.replicated.SingletonReply.Answered;
 import dev.troupe.replicated.SingletonReply.NobodyActive;
 import dev.troupe.replicated.SingletonReply.OutcomeUnknown;

@@ -5,10 +5,11 @@ import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.journal.TroupeJournal;
-import dev.troupe.replicated.GroupMessage.Acquire;
-import dev.troupe.replicated.GroupMessage.Granted;
-import dev.troupe.replicated.GroupMessage.Leases;
-import dev.troupe.replicated.GroupMessage.ListLeases;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Acquire;
+import dev.troupe.replicated.protocol.GroupMessage.Granted;
+import dev.troupe.replicated.protocol.GroupMessage.Leases;
+import dev.troupe.replicated.protocol.GroupMessage.ListLeases;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.journal.Note;
 import dev.troupe.journal.StateStoreContract;
-import dev.troupe.replicated.GroupMessage.Claim;
-import dev.troupe.replicated.GroupMessage.Events;
-import dev.troupe.replicated.GroupMessage.ReadEvents;
+import dev.troupe.replicated.protocol.GroupMessage;
+import dev.troupe.replicated.protocol.GroupMessage.Claim;
+import dev.troupe.replicated.protocol.GroupMessage.Events;
+import dev.troupe.replicated.protocol.GroupMessage.ReadEvents;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

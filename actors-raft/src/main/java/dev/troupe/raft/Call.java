@@ -36,8 +36,8 @@ public abstract class Call {
   private final long session;
   private final long sequence;
   private final long acknowledged;
-  String refusal; // set before onFailure, on its thread
-  long readIndex; // set before onReply, on its thread
+  @InternalApi public String refusal; // set before onFailure, on its thread
+  @InternalApi public long readIndex; // set before onReply, on its thread
 
   /** A call that its caller does not number; a retry within its time limit is the client's own. */
   protected Call(Kind kind, byte[] payload) {
@@ -142,7 +142,8 @@ public abstract class Call {
    * #onFailure}: once for all calls that end together and return equal objects, so that who waits
    * for many is woken once. Must be quick and must not block. By default null: nothing.
    */
-  protected Runnable afterwards() {
+  @InternalApi
+  public Runnable afterwards() {
     return null;
   }
 
@@ -153,8 +154,10 @@ public abstract class Call {
   }
 
   /** The group's answer. */
-  protected abstract void onReply(byte[] reply);
+  @InternalApi
+  public abstract void onReply(byte[] reply);
 
   /** No answer, and what is known of the outcome. */
-  protected abstract void onFailure(CallFailure failure);
+  @InternalApi
+  public abstract void onFailure(CallFailure failure);
 }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Who is in a group (§6): member ids, each with the address of the ActorSystem that hosts it. It
@@ -91,7 +92,8 @@ public record Configuration(
   }
 
   /** C_old,new gives way to C_new; a learner that C_old still had as a voter stays a learner. */
-  Configuration leaveJoint() {
+  @InternalApi
+  public Configuration leaveJoint() {
     return new Configuration(voters, new TreeMap<>(), learners);
   }
 
@@ -109,7 +111,8 @@ public record Configuration(
   }
 
   /** The highest value that a quorum has reached; {@link Long#MIN_VALUE} without any voters. */
-  long reachedByQuorum(ToLongFunction<String> value) {
+  @InternalApi
+  public long reachedByQuorum(ToLongFunction<String> value) {
     long reached = reachedByMajority(voters, value);
     return outgoing.isEmpty() ? reached : Math.min(reached, reachedByMajority(outgoing, value));
   }
@@ -130,7 +133,8 @@ public record Configuration(
 
   // ---- as the command of an entry
 
-  byte[] bytes() {
+  @InternalApi
+  public byte[] bytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       write(voters, out);
@@ -154,7 +158,8 @@ public record Configuration(
   /**
    * @throws UncheckedIOException if these are no bytes of a configuration
    */
-  static Configuration read(byte[] bytes) {
+  @InternalApi
+  public static Configuration read(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       return new Configuration(readMembers(in), readMembers(in), readMembers(in));
     } catch (IOException e) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * What an operator asks of a group, and is told. Only the leader carries it out; any other member
- * passes it on ({@link AdminDesk}).
+ * passes it on ({@code AdminDesk}).
  */
 public final class GroupAdmin {
 

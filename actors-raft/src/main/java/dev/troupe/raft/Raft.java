@@ -2,9 +2,32 @@ package dev.troupe.raft;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.journal.KeptSettings;
+import dev.troupe.journal.disk.KeptSettings;
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.LocalGroupClient;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.client.ServiceProbe;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.member.FinalSnapshot;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.role.AdminCall;
+import dev.troupe.raft.role.MemberControl;
+import dev.troupe.raft.role.MovableMember;
+import dev.troupe.raft.role.NoticePublisher;
+import dev.troupe.raft.role.RaftNode;
+import dev.troupe.raft.role.StatusFeed;
 import dev.troupe.raft.settings.ApplicationSettings;
+import dev.troupe.raft.setup.NodeBudget;
+import dev.troupe.raft.setup.RaftSetup;
+import dev.troupe.raft.snapshot.CheckpointFiles;
+import dev.troupe.raft.snapshot.DirectorySnapshotFiles;
+import dev.troupe.raft.transport.NodeBeat;
+import dev.troupe.raft.transport.PekkoHub;
+import dev.troupe.raft.transport.PekkoNetwork;
 import dev.troupe.raft.version.ClusterVersion;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -378,7 +401,7 @@ public final class Raft implements Extension {
   /**
    * A member whose disk failed starts again, from what is on it, until it is well. One whose state
    * machine failed would fail again, at the same entry, and one whose snapshot is damaged would
-   * find it so again: it stops, by itself ({@link StopsForGood}).
+   * find it so again: it stops, by itself ({@code StopsForGood}).
    */
   static Behavior<MemberProtocol.Command> supervised(RaftSetup setup, RaftSettings settings) {
     return Behaviors.supervise(RaftNode.create(setup))

@@ -6,6 +6,7 @@ import dev.troupe.raft.lane.LaneLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.raft}, read once and checked; see {@code troupe-raft.conf} for what each key means.
@@ -32,17 +33,20 @@ public record RaftSettings(
     LaneLimits lane) {
 
   /** The dispatcher of members, their storage, and clients. */
-  static final String DISPATCHER = "troupe.raft.dispatcher";
+  @InternalApi public static final String DISPATCHER = "troupe.raft.dispatcher";
 
-  static boolean isThrifty(Config config, String group) {
+  @InternalApi
+  public static boolean isThrifty(Config config, String group) {
     String key = PATH + "thrifty.\"" + group + '"';
     return !config.hasPath(key) || config.getBoolean(key);
   }
 
   /** How long a group's replay may take, and what a {@link SpeculativeMachine} accepts in it. */
-  record Replay(Duration time, long acceptsChangesUntil) {}
+  @InternalApi
+  public record Replay(Duration time, long acceptsChangesUntil) {}
 
-  static Replay replay(Config config, String group) {
+  @InternalApi
+  public static Replay replay(Config config, String group) {
     String until = PATH + "accept-changes-until.\"" + group + '"';
     return new Replay(
         duration(config, "snapshot.replay-time"),

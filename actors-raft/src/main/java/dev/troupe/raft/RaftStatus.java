@@ -168,7 +168,8 @@ public record RaftStatus(
         || (leader.isEmpty() && role != RoleName.LEARNER && role != RoleName.STOPPED);
   }
 
-  static RaftStatus empty(String group, String member, RoleName role) {
+  @InternalApi
+  public static RaftStatus empty(String group, String member, RoleName role) {
     return new RaftStatus(
         group,
         member,

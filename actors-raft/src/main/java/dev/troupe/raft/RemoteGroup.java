@@ -1,6 +1,12 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.LocalGroupClient;
+import dev.troupe.raft.client.RaftClient;
 import dev.troupe.raft.lane.RemotingWatch;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.transport.PekkoNetwork;
 import dev.troupe.raft.version.ClusterVersion;
 import java.util.List;
 import java.util.Map;

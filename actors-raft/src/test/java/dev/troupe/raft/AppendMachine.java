@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * A small state machine for tests: "key=value" appends the value to the key and replies with what
  * stands there then; "key" asks.
  */
-final class AppendMachine implements StateMachine {
+public final class AppendMachine implements StateMachine {
 
   private final TreeMap<String, String> values = new TreeMap<>();
 
@@ -59,11 +59,11 @@ final class AppendMachine implements StateMachine {
     }
   }
 
-  static byte[] bytes(String text) {
+  public static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  static String text(byte[] bytes) {
+  public static String text(byte[] bytes) {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 }

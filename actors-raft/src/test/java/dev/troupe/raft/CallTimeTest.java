@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.ClientWorld.Asked;
+import dev.troupe.raft.client.ReadQueue;
 import org.junit.jupiter.api.Test;
 
 /** A call may bring a time limit of its own, whatever those before it have. */

@@ -1,28 +1,31 @@
 package dev.troupe.raft;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.protocol.RaftNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /** A client's surroundings made by hand: a network that writes down, a clock that is set. */
-final class ClientWorld implements RaftNetwork, RaftClock {
+public final class ClientWorld implements RaftNetwork, RaftClock {
 
   /** Something that was sent. */
-  record Sent(String to, Object message) {}
+  public record Sent(String to, Object message) {}
 
   /** A call that writes down how it ended. */
-  static final class Asked extends Call {
-    final List<String> ends = new ArrayList<>();
+  public static final class Asked extends Call {
+    public final List<String> ends = new ArrayList<>();
     private final Object source;
-    long millisLeft = -1; // the usual time
+    public long millisLeft = -1; // the usual time
 
-    Asked(Kind kind, String payload, Object source) {
+    public Asked(Kind kind, String payload, Object source) {
       super(kind, AppendMachine.bytes(payload));
       this.source = source;
     }
 
-    Asked(String payload, long session, long sequence, long acknowledged) {
+    public Asked(String payload, long session, long sequence, long acknowledged) {
       super(Kind.WRITE, AppendMachine.bytes(payload), session, sequence, acknowledged);
       this.source = this;
     }
@@ -38,22 +41,22 @@ final class ClientWorld implements RaftNetwork, RaftClock {
     }
 
     @Override
-    protected void onReply(byte[] reply) {
+    public void onReply(byte[] reply) {
       ends.add(AppendMachine.text(reply));
     }
 
     @Override
-    protected void onFailure(CallFailure failure) {
+    public void onFailure(CallFailure failure) {
       ends.add(failure.name());
     }
   }
 
   final List<Sent> sent = new ArrayList<>();
-  final ClientBounds bounds;
-  final ClientSetup setup;
-  long millis;
+  public final ClientBounds bounds;
+  public final ClientSetup setup;
+  public long millis;
 
-  ClientWorld(String overrides) {
+  public ClientWorld(String overrides) {
     RaftSettings settings =
         RaftSettings.of(ConfigFactory.parseString(overrides).withFallback(ConfigFactory.load()));
     bounds = new ClientBounds(settings.client());
@@ -61,7 +64,7 @@ final class ClientWorld implements RaftNetwork, RaftClock {
   }
 
   /** A call that has been taken in. */
-  Asked asked(Call.Kind kind, String payload) {
+  public Asked asked(Call.Kind kind, String payload) {
     return entered(new Asked(kind, payload, null));
   }
 
@@ -69,7 +72,7 @@ final class ClientWorld implements RaftNetwork, RaftClock {
     return entered(new Asked(kind, payload, source));
   }
 
-  Asked entered(Asked call) {
+  public Asked entered(Asked call) {
     if (!bounds.enter(call)) {
       throw new AssertionError("no room");
     }
@@ -77,7 +80,7 @@ final class ClientWorld implements RaftNetwork, RaftClock {
   }
 
   /** Takes what was sent so far. */
-  List<Sent> take() {
+  public List<Sent> take() {
     List<Sent> taken = List.copyOf(sent);
     sent.clear();
     return taken;

@@ -26,12 +26,12 @@ final class FutureCall extends Call {
   }
 
   @Override
-  protected void onReply(byte[] reply) {
+  public void onReply(byte[] reply) {
     outcome.complete(AppendMachine.text(reply));
   }
 
   @Override
-  protected void onFailure(CallFailure failure) {
+  public void onFailure(CallFailure failure) {
     outcome.completeExceptionally(new Failed(failure));
   }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.LaneHello;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.TimeoutNow;
 import dev.troupe.testing.Await;
 import dev.troupe.testing.OtherAccount;
 import dev.troupe.testkit.process.FreePorts;

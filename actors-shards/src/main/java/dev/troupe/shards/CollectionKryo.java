@@ -15,6 +15,8 @@ import dev.troupe.raft.kv.value.ListValue;
 import dev.troupe.raft.kv.value.SetValue;
 import dev.troupe.raft.kv.value.SortedSetValue;
 import dev.troupe.raft.kv.value.StreamValue;
+import dev.troupe.shards.group.TrialRules;
+import dev.troupe.shards.protocol.ShardMessage;
 
 /** The numbers of what collections add to the groups' logs and snapshots, which never change. */
 final class CollectionKryo implements KryoModule {

@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.shards.protocol.Hosting;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

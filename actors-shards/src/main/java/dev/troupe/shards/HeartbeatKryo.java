@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.shards.node.HostMessage;
 
 /** The numbers of the {@link HostMessage}s, which never change. */
 final class HeartbeatKryo implements KryoModule {

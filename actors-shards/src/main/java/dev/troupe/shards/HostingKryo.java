@@ -2,6 +2,10 @@ package dev.troupe.shards;
 
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.shards.controller.ControllerState;
+import dev.troupe.shards.controller.ShardController;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.protocol.ShardMessage;
 
 /**
  * The numbers of what a spread store adds to the controller's log and snapshots, which never

@@ -1,25 +1,32 @@
 package dev.troupe.shards;
 
-import dev.troupe.shards.ShardMessage.Abort;
-import dev.troupe.shards.ShardMessage.Configured;
-import dev.troupe.shards.ShardMessage.Done;
-import dev.troupe.shards.ShardMessage.Found;
-import dev.troupe.shards.ShardMessage.GetConfiguration;
-import dev.troupe.shards.ShardMessage.GetHosting;
-import dev.troupe.shards.ShardMessage.GetPlacement;
-import dev.troupe.shards.ShardMessage.Hosted;
-import dev.troupe.shards.ShardMessage.Join;
-import dev.troupe.shards.ShardMessage.Leave;
-import dev.troupe.shards.ShardMessage.ListUnfinished;
-import dev.troupe.shards.ShardMessage.Move;
-import dev.troupe.shards.ShardMessage.Placed;
-import dev.troupe.shards.ShardMessage.Probe;
-import dev.troupe.shards.ShardMessage.Rebalance;
-import dev.troupe.shards.ShardMessage.Rejected;
-import dev.troupe.shards.ShardMessage.Retire;
-import dev.troupe.shards.ShardMessage.Spread;
-import dev.troupe.shards.ShardMessage.Unanswered;
-import dev.troupe.shards.ShardMessage.Unfinished;
+import dev.troupe.shards.controller.BalanceRules;
+import dev.troupe.shards.controller.HostingRules;
+import dev.troupe.shards.controller.ShardController;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.protocol.ShardMessage;
+import dev.troupe.shards.protocol.ShardMessage.Abort;
+import dev.troupe.shards.protocol.ShardMessage.Configured;
+import dev.troupe.shards.protocol.ShardMessage.Done;
+import dev.troupe.shards.protocol.ShardMessage.Found;
+import dev.troupe.shards.protocol.ShardMessage.GetConfiguration;
+import dev.troupe.shards.protocol.ShardMessage.GetHosting;
+import dev.troupe.shards.protocol.ShardMessage.GetPlacement;
+import dev.troupe.shards.protocol.ShardMessage.Hosted;
+import dev.troupe.shards.protocol.ShardMessage.Join;
+import dev.troupe.shards.protocol.ShardMessage.Leave;
+import dev.troupe.shards.protocol.ShardMessage.ListUnfinished;
+import dev.troupe.shards.protocol.ShardMessage.Move;
+import dev.troupe.shards.protocol.ShardMessage.Placed;
+import dev.troupe.shards.protocol.ShardMessage.Probe;
+import dev.troupe.shards.protocol.ShardMessage.Rebalance;
+import dev.troupe.shards.protocol.ShardMessage.Rejected;
+import dev.troupe.shards.protocol.ShardMessage.Retire;
+import dev.troupe.shards.protocol.ShardMessage.Spread;
+import dev.troupe.shards.protocol.ShardMessage.Unanswered;
+import dev.troupe.shards.protocol.ShardMessage.Unfinished;
+import dev.troupe.shards.router.GroupCalls;
+import dev.troupe.shards.router.Groups;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,8 +78,9 @@ public final class ShardAdmin {
                 first -> groups.start(Shards.CONTROLLER, first.members()), groups.starting);
   }
 
-  /** Every node must run a {@link GroupHost} by then. */
-  CompletionStage<Hosting> spread(int copies, Map<String, String> voters) {
+  /** Every node must run a {@code GroupHost} by then. */
+  @InternalApi
+  public CompletionStage<Hosting> spread(int copies, Map<String, String> voters) {
     Optional<String> objection = HostingRules.objection(copies);
     if (objection.isPresent()) {
       return CompletableFuture.failedFuture(new ShardException(objection.get(), true));

@@ -3,6 +3,14 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.kv.KvRow;
+import dev.troupe.shards.controller.ShardController;
+import dev.troupe.shards.group.GroupState;
+import dev.troupe.shards.group.LockQueue;
+import dev.troupe.shards.group.SessionRules;
+import dev.troupe.shards.group.ShardTable;
+import dev.troupe.shards.protocol.Operation;
+import dev.troupe.shards.protocol.RowKey;
+import dev.troupe.shards.protocol.ShardMessage;
 
 /** The numbers of what stands in logs and snapshots, which never change. */
 final class ShardKryo implements KryoModule {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.RaftSettings;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.shards}; reference.conf explains each key. */
 public record ShardSettings(
@@ -46,15 +47,18 @@ public record ShardSettings(
     return time;
   }
 
-  Duration requestTimeout() {
+  @InternalApi
+  public Duration requestTimeout() {
     return raft.client().requestTimeout();
   }
 
-  Duration slowAfter() {
+  @InternalApi
+  public Duration slowAfter() {
     return retryInterval.multipliedBy(SLOW_RETRIES);
   }
 
-  int spaceForRows() {
+  @InternalApi
+  public int spaceForRows() {
     // A row with a long key and a long value may take a byte more than is counted for it.
     return raft.maxCommandBytes() - ENVELOPE - raft.maxCommandBytes() / 256;
   }

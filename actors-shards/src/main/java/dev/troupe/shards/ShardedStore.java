@@ -8,6 +8,13 @@ import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.events.FeedPage;
 import dev.troupe.raft.kv.events.SubscriberCounts;
+import dev.troupe.shards.group.ShardMachine;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.router.Groups;
+import dev.troupe.shards.router.GrowthRules;
+import dev.troupe.shards.router.Mover;
+import dev.troupe.shards.router.Resolver;
+import dev.troupe.shards.router.Router;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -178,7 +185,8 @@ public final class ShardedStore implements GroupClient {
     return groups.isSharded();
   }
 
-  Groups known() {
+  @InternalApi
+  public Groups known() {
     return groups;
   }
 
@@ -237,12 +245,12 @@ public final class ShardedStore implements GroupClient {
     }
 
     @Override
-    protected Runnable afterwards() {
+    public Runnable afterwards() {
       return CallOutcomes.afterwards(call);
     }
 
     @Override
-    protected void onReply(byte[] reply) {
+    public void onReply(byte[] reply) {
       if (Arrays.equals(reply, ShardMachine.NOW_SHARDED)) {
         groups.noteSharded();
         routed.incrementAndGet();
@@ -256,7 +264,7 @@ public final class ShardedStore implements GroupClient {
     }
 
     @Override
-    protected void onFailure(CallFailure failure) {
+    public void onFailure(CallFailure failure) {
       if (isSharded()) {
         router.tell(new Router.Failed(call.source()));
       }

@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.kv.Slots;
 import java.util.function.IntPredicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The store has 64 shards of 256 slots each. A set of shards is a {@code long}, a bit for each. */
 public final class Shards {
@@ -19,7 +20,7 @@ public final class Shards {
   /** In a spread store each shard can have a group of its own. */
   public static final int MOST_SPREAD_GROUPS = COUNT;
 
-  static final long ALL = -1;
+  @InternalApi public static final long ALL = -1;
 
   /** Of one shard. */
   public static final int SLOTS = Slots.COUNT / COUNT;
@@ -44,20 +45,24 @@ public final class Shards {
     return number == 1 ? FIRST_GROUP : FIRST_GROUP + number;
   }
 
-  static boolean staysOnVoters(String group) {
+  @InternalApi
+  public static boolean staysOnVoters(String group) {
     return group.equals(FIRST_GROUP) || group.equals(CONTROLLER);
   }
 
-  static long bit(int shard) {
+  @InternalApi
+  public static long bit(int shard) {
     return 1L << shard;
   }
 
-  static boolean has(long shards, int shard) {
+  @InternalApi
+  public static boolean has(long shards, int shard) {
     return (shards & bit(shard)) != 0;
   }
 
   /** The shards whose first slot is among these. */
-  static long ofSlots(IntPredicate slots) {
+  @InternalApi
+  public static long ofSlots(IntPredicate slots) {
     long shards = 0;
     for (int shard = 0; shard < COUNT; shard++) {
       shards |= slots.test(firstSlot(shard)) ? bit(shard) : 0;
@@ -65,7 +70,8 @@ public final class Shards {
     return shards;
   }
 
-  static int[] each(long shards) {
+  @InternalApi
+  public static int[] each(long shards) {
     int[] each = new int[Long.bitCount(shards)];
     long left = shards;
     for (int i = 0; i < each.length; i++) {

@@ -3,6 +3,9 @@ package dev.troupe.shards;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.shards.node.SentinelPeers;
+import dev.troupe.shards.node.StoreReport;
+import dev.troupe.shards.node.SubscriberCount;
 
 /** The numbers of what the store's nodes tell each other beside Raft, which never change. */
 final class StoreKryo implements KryoModule {

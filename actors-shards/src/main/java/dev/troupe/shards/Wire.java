@@ -4,26 +4,29 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.migration.Revision;
-import dev.troupe.shards.Operation.Result;
-import dev.troupe.shards.ShardMessage.Changes;
-import dev.troupe.shards.ShardMessage.Executed;
-import dev.troupe.shards.ShardMessage.Rejected;
-import dev.troupe.shards.ShardMessage.Survey;
+import dev.troupe.shards.protocol.Operation.Result;
+import dev.troupe.shards.protocol.ShardMessage;
+import dev.troupe.shards.protocol.ShardMessage.Changes;
+import dev.troupe.shards.protocol.ShardMessage.Executed;
+import dev.troupe.shards.protocol.ShardMessage.Rejected;
+import dev.troupe.shards.protocol.ShardMessage.Survey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Messages as bytes. A first byte that no KvCommand has sets them apart in the first group's log.
  */
-final class Wire {
+@InternalApi
+public final class Wire {
 
   /**
    * Of a command without {@link Revision#MEASURED_LIMITS}; a larger reply travels beside its
    * message.
    */
-  static final int LARGEST_REPLY = 48 << 20;
+  public static final int LARGEST_REPLY = 48 << 20;
 
   private static final byte MARK = 0x7f;
   private static final byte MARK_OF_SLOW = 0x7e;
@@ -33,7 +36,7 @@ final class Wire {
 
   private Wire() {}
 
-  static byte[] bytes(Object message) {
+  public static byte[] bytes(Object message) {
     if (message instanceof Executed executed && isLarge(executed)) {
       return withReplyBehind(executed);
     }
@@ -45,7 +48,7 @@ final class Wire {
     return marked;
   }
 
-  /** The codec takes 64 MiB. Only the last reply can be large: see {@link Workspace#run}. */
+  /** The codec takes 64 MiB. Only the last reply can be large: see {@code Workspace.run}. */
   private static boolean isLarge(Executed executed) {
     List<Result> results = executed.results();
     long last = results.isEmpty() ? 0 : results.get(results.size() - 1).reply().length;
@@ -75,20 +78,20 @@ final class Wire {
     return new Executed(results, rest.changes());
   }
 
-  static boolean isMessage(byte[] bytes) {
+  public static boolean isMessage(byte[] bytes) {
     return bytes.length > 0 && (bytes[0] == MARK || bytes[0] == MARK_OF_SLOW);
   }
 
-  static boolean isSlow(byte[] bytes) {
+  public static boolean isSlow(byte[] bytes) {
     return bytes.length > 0 && bytes[0] == MARK_OF_SLOW;
   }
 
-  static <T> T read(Class<T> type, byte[] bytes) {
+  public static <T> T read(Class<T> type, byte[] bytes) {
     return type.cast(CODEC.fromBytes(Arrays.copyOfRange(bytes, 1, bytes.length)));
   }
 
   /** Never throws, as that would stop a group for good. */
-  static ShardMessage message(byte[] bytes) {
+  public static ShardMessage message(byte[] bytes) {
     try {
       return bytes.length > 0 && bytes[0] == MARK_OF_LARGE
           ? readWithReplyBehind(bytes)

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.shards.controller.ControllerState;
+import dev.troupe.shards.router.Groups;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;

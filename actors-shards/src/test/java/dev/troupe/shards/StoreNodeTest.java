@@ -9,6 +9,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
+import dev.troupe.shards.node.StoreHost;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.shards.protocol.Hosting;
 import dev.troupe.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,11 +4,14 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Nondeterminism;
+import dev.troupe.vmft.protocol.Packet;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What the log channel carries (§2.1), and what a checkpoint consists of. */
 @SuppressWarnings("ArrayRecordComponent")
-sealed interface Entry extends KryoMessage {
+@InternalApi
+public sealed interface Entry extends KryoMessage {
 
   /**
    * One step of the machine: its inputs, and the results that were not deterministic. A step
@@ -38,7 +41,7 @@ sealed interface Entry extends KryoMessage {
    * @param bytes random ones
    */
   record Reading(int position, Kind kind, long nanos, byte[] bytes) implements KryoMessage {
-    enum Kind {
+    public enum Kind {
       CLOCK,
       RANDOM
     }

@@ -5,6 +5,7 @@ import dev.troupe.kryo.KryoMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A guest, as its nodes have last reported it.
@@ -91,7 +92,7 @@ public record GuestStatus(
       long pauseMillis,
       int connections)
       implements KryoMessage {
-    static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0);
+    @InternalApi public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0);
   }
 
   /** The guest's name. */

@@ -3,13 +3,17 @@ package dev.troupe.vmft;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.vmft.arbiter.Table;
 import dev.troupe.vmft.machine.ListenerUse;
+import dev.troupe.vmft.protocol.Guest;
+import dev.troupe.vmft.protocol.Packet;
+import dev.troupe.vmft.protocol.VmMessage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of messages, events and stored records, which never change. */
 @InternalApi
 public final class VmKryo implements KryoModule {
-  static final KryoCodec CODEC = KryoCodec.of(new VmKryo());
+  public static final KryoCodec CODEC = KryoCodec.of(new VmKryo());
 
   @Override
   public int firstId() {

@@ -67,18 +67,18 @@ public record VmSettings(
   }
 
   /** The pace of heartbeats. */
-  Duration tick() {
+  public Duration tick() {
     Duration part = failureTimeout.dividedBy(10);
     return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
   }
 
   /** Waits are counted in ticks, so that a node does not hold its own pause against others. */
-  long ticks(Duration wait) {
+  public long ticks(Duration wait) {
     return Math.max(1, wait.dividedBy(tick()));
   }
 
   /** The ticks after which a silent partner counts as failed. */
-  long timeout() {
+  public long timeout() {
     return ticks(failureTimeout);
   }
 }

@@ -3,12 +3,18 @@ package dev.troupe.zookeeper;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.RestoreResult;
+import dev.troupe.zookeeper.protocol.SessionInfo;
+import dev.troupe.zookeeper.protocol.ZooKeeperEvent;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of all that stands in the log or answers a query, which never change. */
 @InternalApi
 public final class ZooKeeperKryo implements KryoModule {
-  static final KryoCodec CODEC = KryoCodec.of(new ZooKeeperKryo());
+  public static final KryoCodec CODEC = KryoCodec.of(new ZooKeeperKryo());
 
   @Override
   public int firstId() {

@@ -9,6 +9,17 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.lane.NodeLoop;
 import dev.troupe.raft.version.ClusterVersion;
+import dev.troupe.zookeeper.backup.Backup;
+import dev.troupe.zookeeper.backup.Restoring;
+import dev.troupe.zookeeper.machine.ZooKeeperMachine;
+import dev.troupe.zookeeper.protocol.RestoreResult;
+import dev.troupe.zookeeper.protocol.SessionInfo;
+import dev.troupe.zookeeper.protocol.ZooKeeperEvent;
+import dev.troupe.zookeeper.server.Feed;
+import dev.troupe.zookeeper.server.ServerReport;
+import dev.troupe.zookeeper.server.ServerSetup;
+import dev.troupe.zookeeper.server.ZooKeeperServer;
+import dev.troupe.zookeeper.tree.ZnodeView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -229,12 +240,12 @@ public final class ZooKeeperMember {
         .submit(
             new Call(kind, payload) {
               @Override
-              protected void onReply(byte[] reply) {
+              public void onReply(byte[] reply) {
                 answer.completeAsync(() -> reply); // off the thread of the node's members
               }
 
               @Override
-              protected void onFailure(CallFailure why) {
+              public void onFailure(CallFailure why) {
                 answer.completeExceptionally(new IOException("the group has not answered: " + why));
               }
             });

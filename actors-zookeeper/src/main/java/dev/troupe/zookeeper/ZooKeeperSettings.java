@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.net.CheckedConfig;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.ZooKeeperEvent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,13 +97,13 @@ public record ZooKeeperSettings(
     return authRequired || !allowedNetworks.networks().isEmpty();
   }
 
-  ZooKeeperEvent.Limits limits() {
+  public ZooKeeperEvent.Limits limits() {
     return new ZooKeeperEvent.Limits(
         maxTreeBytes, containerEmptyFor.toMillis(), containerUnusedFor.toMillis());
   }
 
   /** The timeout that a client gets for its request. */
-  int sessionTimeout(int wishedMillis) {
+  public int sessionTimeout(int wishedMillis) {
     return (int)
         Math.max(
             minSessionTimeout.toMillis(), Math.min(maxSessionTimeout.toMillis(), wishedMillis));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.zookeeper.protocol.SessionInfo;
 import io.netty.util.NetUtil;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.client.CommandLane;
 import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.source.JobSource;
-import dev.troupe.app.ops.CommandLane;
 import dev.troupe.mapreduce.task.NativeText;
 import java.util.Collections;
 import java.util.List;

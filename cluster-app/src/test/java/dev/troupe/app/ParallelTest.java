@@ -3,7 +3,7 @@ package dev.troupe.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

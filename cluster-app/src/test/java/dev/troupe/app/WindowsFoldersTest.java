@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.troupe.journal.Disk;
-import dev.troupe.journal.TextFile;
+import dev.troupe.journal.disk.TextFile;
 import io.roastedroot.zerofs.Configuration;
 import io.roastedroot.zerofs.ZeroFs;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.troupe.company.age;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.LocalCluster;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.local.LocalCluster;
+import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

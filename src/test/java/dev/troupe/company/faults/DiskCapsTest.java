@@ -131,12 +131,12 @@ class DiskCapsTest {
         .submit(
             new Call(Call.Kind.WRITE, KvCommand.encode(KvOp.SET, bytes(8), bytes(8))) {
               @Override
-              protected void onReply(byte[] reply) {
+              public void onReply(byte[] reply) {
                 outcome.complete(new String(reply, StandardCharsets.UTF_8));
               }
 
               @Override
-              protected void onFailure(CallFailure failure) {
+              public void onFailure(CallFailure failure) {
                 outcome.complete(failure.name());
               }
             });

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.frangipani.FileTrees;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import dev.troupe.company.QuickStart;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;

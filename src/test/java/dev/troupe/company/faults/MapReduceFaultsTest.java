@@ -3,7 +3,7 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.company.Cli;
 import dev.troupe.testing.Await;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.MapReduceConnection;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;

@@ -1,7 +1,7 @@
 package dev.troupe.company.guides;
 
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import dev.troupe.company.ProjectFiles;
 import dev.troupe.tx.TxNode;
 import java.io.IOException;

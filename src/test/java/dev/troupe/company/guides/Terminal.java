@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.local.NodeLauncher;
 import dev.troupe.company.Cli;
 import dev.troupe.company.QuickStart;
 import dev.troupe.company.guides.GuidePage.Step;

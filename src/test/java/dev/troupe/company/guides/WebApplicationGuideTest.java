@@ -1,6 +1,6 @@
 package dev.troupe.company.guides;
 
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.company.ProjectFiles;
 import dev.troupe.company.TestCluster;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.troupe.company.machines;
 
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeConfig;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.settings.AdminPortSetting;
 import dev.troupe.app.node.settings.MonitoringSettings;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.company.Cli;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,8 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.SimulatedMember;
-import dev.troupe.shards.Hosting.Members;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.protocol.Hosting.Members;
 import dev.troupe.tx.sim.World;
 import java.util.HashMap;
 import java.util.Map;

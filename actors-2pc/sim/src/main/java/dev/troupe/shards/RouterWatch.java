@@ -1,11 +1,11 @@
 package dev.troupe.shards;
 
-import dev.troupe.shards.ShardMessage.Decide;
-import dev.troupe.shards.ShardMessage.DecideTried;
-import dev.troupe.shards.ShardMessage.GetVote;
-import dev.troupe.shards.ShardMessage.Prepare;
-import dev.troupe.shards.ShardMessage.Trial;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.shards.protocol.ShardMessage.Decide;
+import dev.troupe.shards.protocol.ShardMessage.DecideTried;
+import dev.troupe.shards.protocol.ShardMessage.GetVote;
+import dev.troupe.shards.protocol.ShardMessage.Prepare;
+import dev.troupe.shards.protocol.ShardMessage.Trial;
 import dev.troupe.tx.sim.World;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.troupe.shards;
 
 import dev.troupe.raft.Configuration;
+import dev.troupe.shards.protocol.Hosting;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

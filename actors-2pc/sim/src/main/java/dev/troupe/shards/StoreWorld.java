@@ -4,7 +4,6 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
-import dev.troupe.raft.MovableMember;
 import dev.troupe.raft.SessionOpened;
 import dev.troupe.raft.SimulatedMember;
 import dev.troupe.raft.StateMachine;
@@ -13,7 +12,12 @@ import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.raft.kv.keyspace.OfSlots;
+import dev.troupe.raft.role.MovableMember;
 import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.shards.node.GroupHost;
+import dev.troupe.shards.node.HostSetup;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.protocol.ShardMessage;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.tx.sim.World;
@@ -337,12 +341,12 @@ final class StoreWorld extends World {
     }
 
     @Override
-    protected void onReply(byte[] bytes) {
+    public void onReply(byte[] bytes) {
       reply.complete(bytes);
     }
 
     @Override
-    protected void onFailure(CallFailure why) {
+    public void onFailure(CallFailure why) {
       reply.completeExceptionally(new CallFailed(why));
     }
   }

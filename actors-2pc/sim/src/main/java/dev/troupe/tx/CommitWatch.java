@@ -1,11 +1,12 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxMessage.Abort;
-import dev.troupe.tx.TxMessage.Ack;
-import dev.troupe.tx.TxMessage.Commit;
-import dev.troupe.tx.TxMessage.Decide;
-import dev.troupe.tx.TxMessage.Inquire;
-import dev.troupe.tx.TxMessage.Yes;
+import dev.troupe.tx.protocol.TxMessage;
+import dev.troupe.tx.protocol.TxMessage.Abort;
+import dev.troupe.tx.protocol.TxMessage.Ack;
+import dev.troupe.tx.protocol.TxMessage.Commit;
+import dev.troupe.tx.protocol.TxMessage.Decide;
+import dev.troupe.tx.protocol.TxMessage.Inquire;
+import dev.troupe.tx.protocol.TxMessage.Yes;
 import dev.troupe.tx.sim.World;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,9 @@ package dev.troupe.tx;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.replicated.index.FeedPage;
+import dev.troupe.tx.protocol.StoredChange;
 import dev.troupe.tx.sim.World;
+import dev.troupe.tx.site.Indexes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.protocol.Payload;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

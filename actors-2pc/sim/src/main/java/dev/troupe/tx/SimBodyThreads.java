@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import dev.troupe.net.Daemons;
+import dev.troupe.tx.client.BodyThreads;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ final class SimBodyThreads extends BodyThreads {
   }
 
   @Override
-  <T> CompletionStage<T> start(Supplier<T> body) {
+  public <T> CompletionStage<T> start(Supplier<T> body) {
     CompletableFuture<T> result = new CompletableFuture<>();
     var unused =
         super.start(
@@ -40,7 +41,7 @@ final class SimBodyThreads extends BodyThreads {
   }
 
   @Override
-  <T> Future<T> call(Supplier<CompletionStage<T>> call) {
+  public <T> Future<T> call(Supplier<CompletionStage<T>> call) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     unanswered.put(Thread.currentThread(), answer);
     steps.add(

@@ -5,6 +5,8 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.tx.entity.EntityParticipant;
+import dev.troupe.tx.protocol.TxMessage;
 import dev.troupe.tx.sim.World;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,10 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxMessage.Aborted;
-import dev.troupe.tx.TxMessage.Ack;
-import dev.troupe.tx.TxMessage.Yes;
+import dev.troupe.tx.protocol.Payload;
+import dev.troupe.tx.protocol.TxMessage;
+import dev.troupe.tx.protocol.TxMessage.Aborted;
+import dev.troupe.tx.protocol.TxMessage.Ack;
+import dev.troupe.tx.protocol.TxMessage.Yes;
 import dev.troupe.tx.sim.Database;
 import dev.troupe.tx.sim.World;
 import java.util.HashMap;

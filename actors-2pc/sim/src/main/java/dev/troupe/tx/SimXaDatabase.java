@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import dev.troupe.tx.sim.World;
+import dev.troupe.tx.xa.BranchXid;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

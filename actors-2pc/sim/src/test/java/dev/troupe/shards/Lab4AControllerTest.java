@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.shards.controller.BalanceRules;
 import dev.troupe.testkit.sim.SimNode;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,12 +4,12 @@ import static dev.troupe.shards.StoreWorld.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.shards.ShardMessage.Activate;
-import dev.troupe.shards.ShardMessage.Delete;
-import dev.troupe.shards.ShardMessage.Freeze;
-import dev.troupe.shards.ShardMessage.Install;
-import dev.troupe.shards.ShardMessage.Transferred;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.shards.protocol.ShardMessage.Activate;
+import dev.troupe.shards.protocol.ShardMessage.Delete;
+import dev.troupe.shards.protocol.ShardMessage.Freeze;
+import dev.troupe.shards.protocol.ShardMessage.Install;
+import dev.troupe.shards.protocol.ShardMessage.Transferred;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Register;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.Placement.Place;
-import dev.troupe.shards.ShardMessage.Decide;
-import dev.troupe.shards.ShardMessage.GetVote;
-import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.shards.protocol.ShardMessage.Decide;
+import dev.troupe.shards.protocol.ShardMessage.GetVote;
+import dev.troupe.shards.protocol.ShardMessage.Prepare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

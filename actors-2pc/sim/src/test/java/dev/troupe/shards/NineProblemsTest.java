@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.Placement.Place;
-import dev.troupe.shards.ShardMessage.Activate;
-import dev.troupe.shards.ShardMessage.Delete;
-import dev.troupe.shards.ShardMessage.Install;
-import dev.troupe.shards.ShardMessage.Write;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.shards.protocol.ShardMessage.Activate;
+import dev.troupe.shards.protocol.ShardMessage.Delete;
+import dev.troupe.shards.protocol.ShardMessage.Install;
+import dev.troupe.shards.protocol.ShardMessage.Write;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,8 @@ package dev.troupe.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.shards.Hosting.Health;
+import dev.troupe.shards.protocol.Hosting;
+import dev.troupe.shards.protocol.Hosting.Health;
 import dev.troupe.tx.sim.World;
 import java.util.List;
 import java.util.Set;

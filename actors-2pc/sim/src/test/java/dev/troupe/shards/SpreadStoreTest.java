@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvOp;
-import dev.troupe.shards.Hosting.Health;
-import dev.troupe.shards.ShardMessage.Carried;
-import dev.troupe.shards.ShardMessage.TakeOrder;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.shards.protocol.Hosting.Health;
+import dev.troupe.shards.protocol.ShardMessage.Carried;
+import dev.troupe.shards.protocol.ShardMessage.TakeOrder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -9,6 +9,7 @@ import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.kv.value.Aggregate;
+import dev.troupe.shards.group.ShardMachine;
 import dev.troupe.testkit.forms.StoredForms;
 import dev.troupe.tx.TxKryo;
 import java.io.ByteArrayInputStream;

@@ -2,8 +2,8 @@ package dev.troupe.tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.tx.TxMessage.Commit;
-import dev.troupe.tx.TxMessage.Inquire;
+import dev.troupe.tx.protocol.TxMessage.Commit;
+import dev.troupe.tx.protocol.TxMessage.Inquire;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

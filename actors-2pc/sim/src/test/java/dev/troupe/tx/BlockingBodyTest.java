@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.tx.BlockingTransaction.Body;
-import dev.troupe.tx.TxMessage.Commit;
-import dev.troupe.tx.TxMessage.Prepare;
-import dev.troupe.tx.TxMessage.Yes;
+import dev.troupe.tx.protocol.TxMessage;
+import dev.troupe.tx.protocol.TxMessage.Commit;
+import dev.troupe.tx.protocol.TxMessage.Prepare;
+import dev.troupe.tx.protocol.TxMessage.Yes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

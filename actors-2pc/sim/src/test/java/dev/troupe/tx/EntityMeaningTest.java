@@ -3,6 +3,7 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.Directory;
+import dev.troupe.tx.entity.EntityTypes;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;

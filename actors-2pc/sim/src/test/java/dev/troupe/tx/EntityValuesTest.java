@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.tx.protocol.Payload;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.troupe.tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.tx.TxMessage.Abort;
-import dev.troupe.tx.TxMessage.Commit;
-import dev.troupe.tx.TxMessage.Prepare;
+import dev.troupe.tx.protocol.TxMessage.Abort;
+import dev.troupe.tx.protocol.TxMessage.Commit;
+import dev.troupe.tx.protocol.TxMessage.Prepare;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

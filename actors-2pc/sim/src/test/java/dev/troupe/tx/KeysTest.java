@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.tx.TxException.Reason;
-import dev.troupe.tx.TxMessage.Done;
-import dev.troupe.tx.TxMessage.Reply;
+import dev.troupe.tx.protocol.TxMessage.Done;
+import dev.troupe.tx.protocol.TxMessage.Reply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.troupe.tx.xa.BranchXid;
+import dev.troupe.tx.xa.LentConnection;
+import dev.troupe.tx.xa.XaBranch;
+import dev.troupe.tx.xa.XaPool;
+import dev.troupe.tx.xa.XaSession;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,7 +3,8 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.tx.TxException.Reason;
-import dev.troupe.tx.TxMessage.GetTimestamp;
+import dev.troupe.tx.node.NameLease;
+import dev.troupe.tx.protocol.TxMessage.GetTimestamp;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

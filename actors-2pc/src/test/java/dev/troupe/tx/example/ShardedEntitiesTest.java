@@ -278,8 +278,8 @@ public class ShardedEntitiesTest {
   @Test
   void noOtherClassNeedsClusterSharding() throws IOException {
     List<String> users = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/troupe/tx"))) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/troupe/tx"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (Files.readString(file).contains("org.apache.pekko.cluster.sharding")) {
           users.add(file.getFileName().toString());
         }

@@ -17,7 +17,7 @@ import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.session.Statement.Kind;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Signature;
-import dev.troupe.journal.Stages;
+import dev.troupe.journal.query.Stages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

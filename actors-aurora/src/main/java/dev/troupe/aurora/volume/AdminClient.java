@@ -24,14 +24,16 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Sends an operator's calls to the manager until they are answered. One request for the status is
  * under way at a time, and the calls that come meanwhile share the next. Else polls would pile up
  * before the heartbeats of a slow manager.
  */
-final class AdminClient implements VolumeAdmin {
-  static final String NAME = "aurora-admin";
+@InternalApi
+public final class AdminClient implements VolumeAdmin {
+  public static final String NAME = "aurora-admin";
   private static final int MAX_CALLS = 1024;
 
   interface Input {}

@@ -11,13 +11,15 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A node's link to the manager. It sends the heartbeats, and passes each newer configuration on. It
  * touches no disk, so a slow one does not cost the writer its place.
  */
-final class Agent extends AbstractBehavior<Agent.Input> {
-  static final String NAME = "aurora-agent";
+@InternalApi
+public final class Agent extends AbstractBehavior<Agent.Input> {
+  public static final String NAME = "aurora-agent";
 
   interface Input {}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The manager's durable state. Nodes also pass it to each other; the highest version holds.
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  *     given
  * @param drained the nodes that are to hold nothing, each with the disk that it had then, or 0
  */
-record Configuration(
+@InternalApi
+public record Configuration(
     long volume,
     long version,
     Layout layout,
@@ -30,45 +32,46 @@ record Configuration(
     Map<String, Long> drained)
     implements KryoMessage {
 
-  static final Configuration NONE =
+  public static final Configuration NONE =
       new Configuration(0, 0, new Layout(1, 1), List.of(), 1, Epoch.NONE, "", 0, Map.of());
 
   /** More versions and segments than a lost part of the journal can have had. */
   private static final long SKIPPED = 10_000_000;
 
-  sealed interface Event extends KryoMessage {}
+  public sealed interface Event extends KryoMessage {}
 
-  record Founded(long volume, Layout layout, List<ProtectionGroup> groups) implements Event {}
+  public record Founded(long volume, Layout layout, List<ProtectionGroup> groups)
+      implements Event {}
 
-  record GroupChanged(ProtectionGroup group) implements Event {}
+  public record GroupChanged(ProtectionGroup group) implements Event {}
 
-  record WriterAppointed(String node, long incarnation) implements Event {}
+  public record WriterAppointed(String node, long incarnation) implements Event {}
 
-  record LogCut(Point at, long seenBelow) implements Event {}
+  public record LogCut(Point at, long seenBelow) implements Event {}
 
-  record DrainedChanged(String node, long disk, boolean drained) implements Event {}
+  public record DrainedChanged(String node, long disk, boolean drained) implements Event {}
 
   /** After the loss of a part of the journal, or of a read quorum. */
-  record Replaced(Configuration by) implements Event {}
+  public record Replaced(Configuration by) implements Event {}
 
-  boolean isFounded() {
+  public boolean isFounded() {
     return volume != 0;
   }
 
-  boolean isDrained(String node) {
+  public boolean isDrained(String node) {
     return drained.containsKey(node);
   }
 
-  ProtectionGroup group(int number) {
+  public ProtectionGroup group(int number) {
     return groups.get(number);
   }
 
-  Stream<Copy> copies() {
+  public Stream<Copy> copies() {
     return groups.stream().flatMap(group -> group.copies().stream());
   }
 
   /** False if no events can have made this one of the other. */
-  boolean mayDescendFrom(Configuration other) {
+  public boolean mayDescendFrom(Configuration other) {
     if (!other.isFounded()) {
       return isFounded();
     }
@@ -82,12 +85,12 @@ record Configuration(
   }
 
   /** A successor without a writer, which outranks all that an absent node may have seen. */
-  Configuration skipping(Epoch next, List<ProtectionGroup> all) {
+  public Configuration skipping(Epoch next, List<ProtectionGroup> all) {
     return new Configuration(
         volume, version + SKIPPED, layout, all, nextSegment + SKIPPED, next, "", 0, drained);
   }
 
-  Configuration after(Event event) {
+  public Configuration after(Event event) {
     if (event instanceof Replaced replaced) {
       return replaced.by();
     }

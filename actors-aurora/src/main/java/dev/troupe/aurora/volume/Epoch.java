@@ -2,6 +2,7 @@ package dev.troupe.aurora.volume;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What fences a writer (2018 §2.4). The manager raises it when it appoints a writer, and again when
@@ -12,8 +13,9 @@ import java.util.List;
  * @param firstLsn what the last open writer began with; 0 if there has been none
  * @param annulled the truncation ranges (§4.3) that a segment may not have seen yet, in their order
  */
-record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> annulled) {
-  static final Epoch NONE = new Epoch(0, false, Point.ZERO, 0, List.of());
+@InternalApi
+public record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> annulled) {
+  public static final Epoch NONE = new Epoch(0, false, Point.ZERO, 0, List.of());
 
   /**
    * How far a writer may run ahead of the VDL (§4.2.1). The bounds of the settings keep it within
@@ -25,10 +27,10 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
   private static final long SKIPPED = 1_000_000;
 
   /** The LSNs above {@code after}, up to and with {@code through}. */
-  record Range(long after, long through) {}
+  public record Range(long after, long through) {}
 
   /** The number with which its writer was appointed. */
-  long appointment() {
+  public long appointment() {
     return open ? number - 1 : number;
   }
 
@@ -53,7 +55,7 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
   }
 
   /** A closed epoch beyond the numbers and LSNs of any that the manager has forgotten. */
-  Epoch skipping() {
+  public Epoch skipping() {
     return new Epoch(number + SKIPPED, false, cut, firstLsn + SKIPPED * ALLOCATION_LIMIT, annulled);
   }
 
@@ -61,7 +63,7 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
    * Also annuls all above the point, even what was durable. The point gets a new, highest LSN, so
    * segments, caches and sessions that know a later one move forward to it.
    */
-  Epoch skippingBackTo(Point point) {
+  public Epoch skippingBackTo(Point point) {
     Epoch next = skipping();
     List<Range> ranges = new ArrayList<>(annulled);
     ranges.removeIf(range -> range.after() >= point.lsn());
@@ -78,12 +80,12 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
     return number < other.number || firstLsn < other.firstLsn;
   }
 
-  boolean annuls(long lsn) {
+  public boolean annuls(long lsn) {
     return annulled.stream().anyMatch(range -> range.after() < lsn && lsn <= range.through());
   }
 
   /** How many records lie between two points of the log. */
-  long recordsBetween(long from, long to) {
+  public long recordsBetween(long from, long to) {
     long skipped =
         annulled.stream()
             .filter(range -> from <= range.after() && range.through() < to)

@@ -16,34 +16,36 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What the participants on one node share, and all that they know of the outside. */
-final class Host {
+@InternalApi
+public final class Host {
 
-  static final String INSTANCE = "aurora-instance";
+  public static final String INSTANCE = "aurora-instance";
 
-  static final String STORAGE_NODE = "aurora-storage";
+  public static final String STORAGE_NODE = "aurora-storage";
 
-  static final String MANAGER = "aurora-manager";
+  public static final String MANAGER = "aurora-manager";
 
-  final String node;
-  final VolumeSettings settings;
-  final Network network;
-  final RandomGenerator random;
-  final long incarnation;
-  final Meters meters = new Meters();
+  public final String node;
+  public final VolumeSettings settings;
+  public final Network network;
+  public final RandomGenerator random;
+  public final long incarnation;
+  public final Meters meters = new Meters();
 
   /** Only the {@link Agent} sets it. */
-  volatile Configuration configuration = Configuration.NONE;
+  public volatile Configuration configuration = Configuration.NONE;
 
   // What the next heartbeat says.
-  volatile long disk;
-  volatile Configuration saved = Configuration.NONE;
-  volatile boolean full;
-  volatile long undurableBytes;
-  volatile InstanceReport instance =
+  public volatile long disk;
+  public volatile Configuration saved = Configuration.NONE;
+  public volatile boolean full;
+  public volatile long undurableBytes;
+  public volatile InstanceReport instance =
       new InstanceReport(Volume.State.ATTACHING, 0, 0, 0, false, List.of(), List.of());
-  final Map<Long, SegmentReport> segments = new ConcurrentSkipListMap<>();
+  public final Map<Long, SegmentReport> segments = new ConcurrentSkipListMap<>();
 
   private final NodeClock clock;
   private final long startedAt;
@@ -74,11 +76,11 @@ final class Host {
   }
 
   /** Nanoseconds since the start; above 0. */
-  long now() {
+  public long now() {
     return clock.monotonicNanos() - startedAt + 1;
   }
 
-  long deadline() {
+  public long deadline() {
     return now() + settings.callTimeout().toNanos();
   }
 
@@ -95,22 +97,22 @@ final class Host {
     return manager.get();
   }
 
-  void send(String to, String actor, VolumeMessage message) {
+  public void send(String to, String actor, VolumeMessage message) {
     if (to.equals(node) || isKnown.test(to)) {
       network.send(new Address(to, "", 0, actor), message);
     }
   }
 
-  void sendToManager(ToManager message) {
+  public void sendToManager(ToManager message) {
     manager().ifPresent(there -> send(there, MANAGER, message));
   }
 
-  void sendToSegment(String to, int group, long segment, Request request) {
+  public void sendToSegment(String to, int group, long segment, Request request) {
     send(to, STORAGE_NODE, new ToStorage(configuration.volume(), node, group, segment, request));
   }
 
   /** Whichever of the two nodes has the older configuration gets the newer one. */
-  void compareConfigurations(String with) {
+  public void compareConfigurations(String with) {
     send(with, Agent.NAME, new Configured(node, configuration));
   }
 }

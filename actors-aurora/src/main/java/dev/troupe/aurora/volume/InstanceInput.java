@@ -1,4 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** All that a node's database instance accepts. */
-interface InstanceInput {}
+@InternalApi
+public interface InstanceInput {}

@@ -1,4 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** All that the manager accepts. */
-interface ManagerInput {}
+@InternalApi
+public interface ManagerInput {}

@@ -2,19 +2,21 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeMessage.InstanceReport;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The counters behind {@link VolumeCounters}. */
-final class Meters {
-  final LongAdder commits = new LongAdder();
-  final LongAdder redoMessages = new LongAdder();
-  final LongAdder redoBytes = new LongAdder();
-  final LongAdder streamBytes = new LongAdder();
-  final LongAdder pageBytes = new LongAdder();
-  final LongAdder cacheHits = new LongAdder();
-  final LongAdder pageFetches = new LongAdder();
-  final LongAdder gossipedRecords = new LongAdder();
-  final LongAdder repairedPages = new LongAdder();
-  final LongAdder damagedPages = new LongAdder();
+@InternalApi
+public final class Meters {
+  public final LongAdder commits = new LongAdder();
+  public final LongAdder redoMessages = new LongAdder();
+  public final LongAdder redoBytes = new LongAdder();
+  public final LongAdder streamBytes = new LongAdder();
+  public final LongAdder pageBytes = new LongAdder();
+  public final LongAdder cacheHits = new LongAdder();
+  public final LongAdder pageFetches = new LongAdder();
+  public final LongAdder gossipedRecords = new LongAdder();
+  public final LongAdder repairedPages = new LongAdder();
+  public final LongAdder damagedPages = new LongAdder();
 
   VolumeCounters read(InstanceReport instance, int segments) {
     return new VolumeCounters(

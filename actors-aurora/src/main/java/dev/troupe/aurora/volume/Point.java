@@ -2,6 +2,7 @@ package dev.troupe.aurora.volume;
 
 import java.util.Arrays;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The end of a mini-transaction in the log. Its LSN alone identifies it.
@@ -10,20 +11,21 @@ import java.util.List;
  *     that is complete up to its group's tail has all its pages as they are at this point.
  */
 @SuppressWarnings("ArrayRecordComponent") // There is one for each commit, and nobody changes it.
-record Point(long lsn, long[] tails) {
+@InternalApi
+public record Point(long lsn, long[] tails) {
   /** The empty volume. */
-  static final Point ZERO = new Point(0, new long[0]);
+  public static final Point ZERO = new Point(0, new long[0]);
 
-  long tail(int group) {
+  public long tail(int group) {
     return group < tails.length ? tails[group] : 0;
   }
 
-  Point orLater(Point other) {
+  public Point orLater(Point other) {
     return other.lsn > lsn ? other : this;
   }
 
   /** The point after these records, which follow this one in the log. */
-  Point after(List<RedoRecord> records, Layout layout) {
+  public Point after(List<RedoRecord> records, Layout layout) {
     long[] moved = Arrays.copyOf(tails, layout.groups());
     records.forEach(record -> moved[layout.groupOf(record.page())] = record.lsn());
     return records.isEmpty() ? this : new Point(records.get(records.size() - 1).lsn(), moved);

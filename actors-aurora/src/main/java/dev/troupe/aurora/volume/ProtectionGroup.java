@@ -6,6 +6,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The six segments that have one part of the pages (§2.1, §2.2).
@@ -14,9 +15,10 @@ import java.util.stream.Stream;
  * takes the member's place in write quorums. It counts in read quorums only once it is proven: the
  * writer has seen it hold each record that the old member can have acknowledged.
  */
-record ProtectionGroup(int number, List<Copy> members, List<Joiner> joiners) {
-  static final int SEGMENTS = 6;
-  static final int WRITE_QUORUM = 4;
+@InternalApi
+public record ProtectionGroup(int number, List<Copy> members, List<Joiner> joiners) {
+  public static final int SEGMENTS = 6;
+  public static final int WRITE_QUORUM = 4;
   static final int READ_QUORUM = 3;
 
   /**
@@ -24,39 +26,39 @@ record ProtectionGroup(int number, List<Copy> members, List<Joiner> joiners) {
    *
    * @param disk drawn when the node's store was made, so that an emptied node is not taken for it
    */
-  record Copy(long id, String node, String zone, long disk, boolean proven) {
-    Copy asProven() {
+  public record Copy(long id, String node, String zone, long disk, boolean proven) {
+    public Copy asProven() {
       return new Copy(id, node, zone, disk, true);
     }
   }
 
   /** A segment that is to replace the member with this id. */
-  record Joiner(Copy copy, long replaces) {}
+  public record Joiner(Copy copy, long replaces) {}
 
   /** Members and joiners. */
-  List<Copy> copies() {
+  public List<Copy> copies() {
     return Stream.concat(members.stream(), joiners.stream().map(Joiner::copy)).toList();
   }
 
-  List<String> nodes() {
+  public List<String> nodes() {
     return copies().stream().map(Copy::node).distinct().toList();
   }
 
   /** Whether these segments meet every write quorum that there has been. */
-  boolean isReadQuorum(LongPredicate answered) {
+  public boolean isReadQuorum(LongPredicate answered) {
     return members.stream().filter(it -> it.proven() && answered.test(it.id())).count()
         >= READ_QUORUM;
   }
 
   /** The highest value that so many members have reached. */
-  long reachedBy(int quorum, ToLongFunction<Copy> value) {
+  public long reachedBy(int quorum, ToLongFunction<Copy> value) {
     long[] values = new long[SEGMENTS];
     Arrays.setAll(values, i -> value.applyAsLong(members.get(i)));
     Arrays.sort(values);
     return values[SEGMENTS - quorum];
   }
 
-  boolean isWriteQuorum(Predicate<Copy> takesWrites) {
+  public boolean isWriteQuorum(Predicate<Copy> takesWrites) {
     return members.stream().filter(takesWrites).count() >= WRITE_QUORUM;
   }
 }

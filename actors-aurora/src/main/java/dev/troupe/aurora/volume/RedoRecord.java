@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One change in the log, with the back links by which holes show (2018 §2.2).
@@ -12,15 +13,17 @@ import java.util.List;
  * @param previousInGroup that of the record before it in its protection group
  * @param ends whether it is the last of its mini-transaction: a consistency point (§4.1)
  */
-record RedoRecord(long lsn, long previous, long previousInGroup, boolean ends, Change change) {
+@InternalApi
+public record RedoRecord(
+    long lsn, long previous, long previousInGroup, boolean ends, Change change) {
   /** About what the numbers and lengths take in a message. */
   private static final int HEADER_BYTES = 24;
 
-  long page() {
+  public long page() {
     return change.page();
   }
 
-  static long bytes(Collection<RedoRecord> records) {
+  public static long bytes(Collection<RedoRecord> records) {
     long sum = 0;
     for (RedoRecord record : records) {
       sum += record.change.bytes();
@@ -28,7 +31,7 @@ record RedoRecord(long lsn, long previous, long previousInGroup, boolean ends, C
     return sum;
   }
 
-  static long bytesInMessage(Collection<RedoRecord> records) {
+  public static long bytesInMessage(Collection<RedoRecord> records) {
     long sum = 0;
     for (RedoRecord record : records) {
       sum += HEADER_BYTES + record.change.runs().length;
@@ -37,7 +40,7 @@ record RedoRecord(long lsn, long previous, long previousInGroup, boolean ends, C
   }
 
   /** The next records, up to the one that reaches the size. */
-  static List<RedoRecord> batch(Iterator<RedoRecord> from, long bytes) {
+  public static List<RedoRecord> batch(Iterator<RedoRecord> from, long bytes) {
     List<RedoRecord> batch = new ArrayList<>();
     for (long left = bytes; left > 0 && from.hasNext(); ) {
       RedoRecord next = from.next();

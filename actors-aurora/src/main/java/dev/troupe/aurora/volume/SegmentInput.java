@@ -1,4 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** All that a segment accepts. */
-interface SegmentInput {}
+@InternalApi
+public interface SegmentInput {}

@@ -1,4 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** All that a storage node accepts. */
-interface StorageNodeInput {}
+@InternalApi
+public interface StorageNodeInput {}

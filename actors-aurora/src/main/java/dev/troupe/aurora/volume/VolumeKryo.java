@@ -1,5 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import dev.troupe.aurora.volume.storage.PageStore;
+import dev.troupe.aurora.volume.storage.RedoJournal;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 import org.apache.pekko.annotation.InternalApi;

@@ -1,18 +1,21 @@
 package dev.troupe.aurora.volume;
 
+import dev.troupe.aurora.volume.storage.PageStore;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Bulk;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What the participants say to each other. Any message may be lost, late or doubled. */
 @SuppressWarnings("ArrayRecordComponent") // Pages are not copied on their way.
-interface VolumeMessage extends KryoMessage {
+@InternalApi
+public interface VolumeMessage extends KryoMessage {
 
   /** The envelope of all that goes to segments. */
   record ToStorage(long volume, String from, int group, long segment, Request request)
       implements VolumeMessage, StorageNodeInput, SegmentInput, Bulk {
     /** In place of an id: each segment of the group on that node. */
-    static final long ALL = 0;
+    public static final long ALL = 0;
 
     /** Redo of this size would hold up the heartbeats behind it. */
     private static final long BULK_BYTES = 32 << 10;
@@ -132,7 +135,7 @@ interface VolumeMessage extends KryoMessage {
   /** The answer to {@link ReadPage}; the image is empty unless it is found. */
   record PageRead(long segment, long page, long tail, Outcome outcome, byte[] image)
       implements ToInstance, Request {
-    enum Outcome {
+    public enum Outcome {
       FOUND,
       BEHIND,
       MERGED_PAST,
@@ -186,7 +189,7 @@ interface VolumeMessage extends KryoMessage {
   /** The answer to {@link AcceptLoss}. */
   record LossReported(long call, VolumeLoss loss) implements ToAdmin {}
 
-  /** To the {@link Manager}. */
+  /** To the {@code Manager}. */
   interface ToManager extends VolumeMessage, ManagerInput {}
 
   /**
@@ -238,7 +241,7 @@ interface VolumeMessage extends KryoMessage {
       long merged,
       long redoBytes,
       long seenBelow) {
-    static SegmentReport away(long id) {
+    public static SegmentReport away(long id) {
       return new SegmentReport(id, VolumeStatus.SegmentState.AWAY, 0, 0, 0, 0);
     }
   }
@@ -248,7 +251,7 @@ interface VolumeMessage extends KryoMessage {
 
   /** An operator's call. */
   record Order(String from, long call, Kind kind, String node) implements ToManager {
-    enum Kind {
+    public enum Kind {
       STATUS,
       DRAIN,
       UNDRAIN

@@ -1,6 +1,12 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeMessage.InstanceReport;
+import dev.troupe.aurora.volume.instance.BufferPool;
+import dev.troupe.aurora.volume.instance.Instance;
+import dev.troupe.aurora.volume.manager.Manager;
+import dev.troupe.aurora.volume.storage.StorageNode;
+import dev.troupe.aurora.volume.storage.Store;
+import dev.troupe.aurora.volume.storage.VolumeSpace;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -8,7 +14,7 @@ import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Draining;
 import dev.troupe.cluster.voters.Handover;
-import dev.troupe.journal.KeptSettings;
+import dev.troupe.journal.disk.KeptSettings;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;

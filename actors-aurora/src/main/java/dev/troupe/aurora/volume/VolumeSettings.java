@@ -27,7 +27,7 @@ public record VolumeSettings(
     long keptFree,
     String journalPlugin) {
 
-  static final String DISPATCHER = "troupe.aurora.volume.dispatcher";
+  public static final String DISPATCHER = "troupe.aurora.volume.dispatcher";
   private static final long MIB = 1 << 20;
   private static final Duration LONGEST_TICK = Duration.ofMillis(100);
 
@@ -70,12 +70,12 @@ public record VolumeSettings(
   }
 
   /** What a group may have on its way to a quorum. */
-  long windowBytes() {
+  public long windowBytes() {
     return 4 * batchBytes;
   }
 
   /** No transaction begins while more redo than this is not durable. */
-  long undurableBytes() {
+  public long undurableBytes() {
     return 4 * windowBytes();
   }
 
@@ -83,21 +83,21 @@ public record VolumeSettings(
    * Silence is counted in ticks, not by the clock, so that a node does not hold its own pause
    * against the others.
    */
-  Duration tick() {
+  public Duration tick() {
     Duration part = writerTimeout.dividedBy(10);
     return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
   }
 
   /** For how long a writer trusts the segments' answers. They keep their word a quarter longer. */
-  Duration lease() {
+  public Duration lease() {
     return writerTimeout.multipliedBy(3).dividedBy(4);
   }
 
-  long ticks(Duration time) {
+  public long ticks(Duration time) {
     return Math.max(1, time.toNanos() / tick().toNanos());
   }
 
-  long timeoutTicks() {
+  public long timeoutTicks() {
     return ticks(writerTimeout);
   }
 }

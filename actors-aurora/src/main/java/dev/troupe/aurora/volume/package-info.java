@@ -5,7 +5,6 @@
  * 2018 with a section). It stores pages, and knows no SQL.
  *
  * <p>Begin with {@link dev.troupe.aurora.volume.Volume}, which the engine calls. The participants
- * are {@code Writer}, {@code Replica}, {@code Segment} and {@code Manager}. {@code RecoveryRules}
- * decides where a new writer cuts the log.
+ * are in the packages {@code instance}, {@code storage} and {@code manager}.
  */
 package dev.troupe.aurora.volume;

@@ -2,6 +2,7 @@ package dev.troupe.aurora.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.aurora.volume.storage.PageStore;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTable;
 import dev.troupe.testkit.forms.StoredForms;

@@ -2,7 +2,7 @@ package dev.troupe.cluster.voters;
 
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.raft.Configuration;
-import dev.troupe.raft.MemberAddresses;
+import dev.troupe.raft.transport.MemberAddresses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

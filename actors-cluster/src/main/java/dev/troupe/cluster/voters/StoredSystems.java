@@ -1,7 +1,7 @@
 package dev.troupe.cluster.voters;
 
 import dev.troupe.cluster.migration.EarlierFolder;
-import dev.troupe.journal.TextFile;
+import dev.troupe.journal.disk.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

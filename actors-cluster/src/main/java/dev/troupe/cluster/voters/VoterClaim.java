@@ -3,7 +3,7 @@ package dev.troupe.cluster.voters;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
-import dev.troupe.raft.MemberGate;
+import dev.troupe.raft.transport.MemberGate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.cluster.voters;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
-import dev.troupe.journal.DiskJobs;
+import dev.troupe.journal.disk.DiskJobs;
 import dev.troupe.raft.Raft;
 import java.time.Duration;
 import java.util.HashMap;

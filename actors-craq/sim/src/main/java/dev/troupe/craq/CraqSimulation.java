@@ -1,5 +1,6 @@
 package dev.troupe.craq;
 
+import dev.troupe.craq.chain.Host;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.JournalStalls;

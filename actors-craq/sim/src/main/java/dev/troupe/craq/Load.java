@@ -7,6 +7,8 @@ import dev.troupe.craq.ItemModel.Ask;
 import dev.troupe.craq.ItemModel.Held;
 import dev.troupe.craq.ItemModel.Kind;
 import dev.troupe.craq.Result.Status;
+import dev.troupe.craq.protocol.Marks;
+import dev.troupe.craq.router.Route;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.sim.Sim;

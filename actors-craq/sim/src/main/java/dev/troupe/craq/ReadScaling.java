@@ -1,9 +1,10 @@
 package dev.troupe.craq;
 
-import dev.troupe.craq.CraqMessage.AskVersion;
-import dev.troupe.craq.CraqMessage.Read;
-import dev.troupe.craq.CraqMessage.ToMember;
-import dev.troupe.craq.CraqMessage.Version;
+import dev.troupe.craq.protocol.CraqMessage;
+import dev.troupe.craq.protocol.CraqMessage.AskVersion;
+import dev.troupe.craq.protocol.CraqMessage.Read;
+import dev.troupe.craq.protocol.CraqMessage.ToMember;
+import dev.troupe.craq.protocol.CraqMessage.Version;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,8 +2,10 @@ package dev.troupe.craq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.craq.Store.Durability;
-import dev.troupe.craq.Store.Row;
+import dev.troupe.craq.store.Rows;
+import dev.troupe.craq.store.Store;
+import dev.troupe.craq.store.Store.Durability;
+import dev.troupe.craq.store.Store.Row;
 import dev.troupe.testkit.sim.SimFiles;
 import dev.troupe.testkit.sim.SimNodeContext;
 import java.io.IOException;

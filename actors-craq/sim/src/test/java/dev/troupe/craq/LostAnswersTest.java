@@ -3,10 +3,12 @@ package dev.troupe.craq;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.craq.CraqMessage.AskHead;
-import dev.troupe.craq.CraqMessage.Done;
-import dev.troupe.craq.CraqMessage.Read;
-import dev.troupe.craq.CraqMessage.Reply;
+import dev.troupe.craq.chain.Host;
+import dev.troupe.craq.protocol.CraqMessage.AskHead;
+import dev.troupe.craq.protocol.CraqMessage.Done;
+import dev.troupe.craq.protocol.CraqMessage.Read;
+import dev.troupe.craq.protocol.CraqMessage.Reply;
+import dev.troupe.craq.router.Route;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

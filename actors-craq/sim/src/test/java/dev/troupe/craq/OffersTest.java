@@ -2,8 +2,10 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.craq.CraqMessage.Offer;
-import dev.troupe.craq.CraqMessage.Request;
+import dev.troupe.craq.chain.ChainLog;
+import dev.troupe.craq.chain.Replica;
+import dev.troupe.craq.protocol.CraqMessage.Offer;
+import dev.troupe.craq.protocol.CraqMessage.Request;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;

@@ -2,6 +2,8 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.craq.chain.Journal;
+import dev.troupe.craq.store.Rows;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.testkit.sim.JournalCopy;
 import dev.troupe.testkit.sim.SimNode;

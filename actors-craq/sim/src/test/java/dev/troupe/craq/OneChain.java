@@ -3,8 +3,8 @@ package dev.troupe.craq;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.craq.CraqMessage.Forward;
-import dev.troupe.craq.CraqMessage.Offer;
+import dev.troupe.craq.protocol.CraqMessage.Forward;
+import dev.troupe.craq.protocol.CraqMessage.Offer;
 import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,15 +2,16 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.craq.CraqMessage.Ack;
-import dev.troupe.craq.CraqMessage.AskVersion;
-import dev.troupe.craq.CraqMessage.Fetched;
-import dev.troupe.craq.CraqMessage.Poll;
-import dev.troupe.craq.CraqMessage.Reply;
-import dev.troupe.craq.CraqMessage.ToMember;
-import dev.troupe.craq.CraqMessage.ToServer;
-import dev.troupe.craq.CraqMessage.Version;
-import dev.troupe.craq.Journal.Identity;
+import dev.troupe.craq.chain.Journal.Identity;
+import dev.troupe.craq.protocol.CraqMessage.Ack;
+import dev.troupe.craq.protocol.CraqMessage.AskVersion;
+import dev.troupe.craq.protocol.CraqMessage.Fetched;
+import dev.troupe.craq.protocol.CraqMessage.Poll;
+import dev.troupe.craq.protocol.CraqMessage.Reply;
+import dev.troupe.craq.protocol.CraqMessage.ToMember;
+import dev.troupe.craq.protocol.CraqMessage.ToServer;
+import dev.troupe.craq.protocol.CraqMessage.Version;
+import dev.troupe.craq.store.Rows;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

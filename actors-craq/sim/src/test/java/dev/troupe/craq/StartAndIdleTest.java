@@ -2,7 +2,7 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.craq.CraqMessage.Heartbeat;
+import dev.troupe.craq.protocol.CraqMessage.Heartbeat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,10 +5,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.craq.CraqException;
 import dev.troupe.craq.Expiry;
 import dev.troupe.craq.Item;
-import dev.troupe.craq.Marks;
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.Result;
 import dev.troupe.craq.memcached.Request.Access;
+import dev.troupe.craq.protocol.Marks;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.CompletionStage;
 

@@ -1,5 +1,9 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.layout.Inode;
+import dev.troupe.frangipani.layout.Layout;
+import dev.troupe.frangipani.layout.LogRecord;
+import dev.troupe.frangipani.layout.Metadata;
 import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.Put;
 import java.io.IOException;

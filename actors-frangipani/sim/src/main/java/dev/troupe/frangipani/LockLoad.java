@@ -1,5 +1,8 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.vfs.ByteLock;
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,10 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.SimKernel.Name;
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.vfs.XattrCalls;
+import dev.troupe.frangipani.workstation.NodeId;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.SimKernel.Name;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,8 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.layout.Layout;
+import dev.troupe.frangipani.layout.LogRecord;
+import dev.troupe.frangipani.layout.Metadata;
 import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Recover;

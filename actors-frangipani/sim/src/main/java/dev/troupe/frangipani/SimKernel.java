@@ -1,5 +1,8 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.workstation.Kernel;
+import dev.troupe.frangipani.workstation.VfsCall;
 import dev.troupe.testkit.sim.Sim;
 import java.util.LinkedHashMap;
 import java.util.Map;

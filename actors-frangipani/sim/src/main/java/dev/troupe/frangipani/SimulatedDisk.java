@@ -1,11 +1,11 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.petal.BlockKey;
-import dev.troupe.frangipani.petal.BlockStore;
 import dev.troupe.frangipani.petal.KeyRange;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.SimulatedLabels;
 import dev.troupe.frangipani.petal.Version;
+import dev.troupe.frangipani.petal.store.BlockStore;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -2,6 +2,7 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.petal.PetalMessage.Reply;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Write;

@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.petal.PetalMessage;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

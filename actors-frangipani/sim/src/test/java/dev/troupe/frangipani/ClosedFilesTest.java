@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.vfs.Vfs;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
 import java.nio.ByteBuffer;

@@ -3,6 +3,8 @@ package dev.troupe.frangipani;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.rescue.Program;
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

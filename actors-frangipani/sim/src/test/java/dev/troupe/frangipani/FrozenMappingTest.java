@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.rescue.LostChange;
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

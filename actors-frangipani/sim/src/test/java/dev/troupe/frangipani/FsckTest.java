@@ -4,7 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.FormatMark;
+import dev.troupe.frangipani.layout.Holes;
+import dev.troupe.frangipani.layout.Inode;
+import dev.troupe.frangipani.layout.Layout;
+import dev.troupe.frangipani.layout.Metadata;
 import dev.troupe.frangipani.lock.Mode;
+import dev.troupe.frangipani.vfs.SpecialCalls;
+import dev.troupe.frangipani.workstation.Directory;
+import dev.troupe.frangipani.workstation.Lookup;
+import dev.troupe.frangipani.workstation.Operation;
+import dev.troupe.frangipani.workstation.Transaction;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,17 @@
 package dev.troupe.frangipani;
 
-import static dev.troupe.frangipani.Layout.Region.DATA;
-import static dev.troupe.frangipani.Layout.Region.LOG;
+import static dev.troupe.frangipani.layout.Layout.Region.DATA;
+import static dev.troupe.frangipani.layout.Layout.Region.LOG;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.frangipani.layout.Layout;
+import dev.troupe.frangipani.layout.LogRecord;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import dev.troupe.frangipani.workstation.WriteBack;
 import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Apply;
 import dev.troupe.frangipani.petal.PetalMessage.Order;
-import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.petal.Version;
+import dev.troupe.frangipani.petal.server.PetalServer;
 import dev.troupe.replicated.sim.SimulatedGroup;
 import java.nio.ByteBuffer;
 import java.time.Duration;

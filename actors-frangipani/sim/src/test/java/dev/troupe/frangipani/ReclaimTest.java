@@ -4,8 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.FormatMark;
+import dev.troupe.frangipani.layout.Inode;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.rescue.LostChange;
+import dev.troupe.frangipani.vfs.SpecialCalls;
+import dev.troupe.frangipani.workstation.WriteBack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

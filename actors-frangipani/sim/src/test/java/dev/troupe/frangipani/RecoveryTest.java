@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.lock.LockMessage.Over;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.replicated.sim.SimulatedGroup;

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import dev.troupe.frangipani.workstation.Mount;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimSettings;

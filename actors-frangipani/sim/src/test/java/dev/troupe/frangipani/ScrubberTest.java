@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.petal.PetalMessage.Fetch;
 import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.Version;

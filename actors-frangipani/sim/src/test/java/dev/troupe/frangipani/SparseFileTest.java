@@ -2,9 +2,15 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.layout.Content;
+import dev.troupe.frangipani.layout.Holes;
+import dev.troupe.frangipani.layout.Inode;
+import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import dev.troupe.frangipani.workstation.FileRules;
+import dev.troupe.frangipani.workstation.HoleRules;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;

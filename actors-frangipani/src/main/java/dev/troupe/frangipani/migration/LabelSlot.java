@@ -1,9 +1,9 @@
 package dev.troupe.frangipani.migration;
 
 import dev.troupe.frangipani.petal.BlockKey;
-import dev.troupe.frangipani.petal.PhysicalMap;
-import dev.troupe.frangipani.petal.Row;
-import dev.troupe.frangipani.petal.SlotFile;
+import dev.troupe.frangipani.petal.store.PhysicalMap;
+import dev.troupe.frangipani.petal.store.Row;
+import dev.troupe.frangipani.petal.store.SlotFile;
 import java.io.IOException;
 import org.rocksdb.RocksDBException;
 

@@ -11,7 +11,7 @@ import dev.troupe.frangipani.Attributes;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniException.Reason;
-import dev.troupe.frangipani.SpecialCalls;
+import dev.troupe.frangipani.vfs.SpecialCalls;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;

@@ -1,15 +1,18 @@
 package dev.troupe.frangipani.petal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * When to repeat a message: ever more rarely, so that a slow disk is not sent the same blocks
  * without end.
  */
-final class Backoff {
+@InternalApi
+public final class Backoff {
   private int ticks;
   private int answeredAt;
 
   /** To be asked at each tick. */
-  boolean isDue() {
+  public boolean isDue() {
     ticks++;
     return ticks == 2 || ticks == 4 || ticks % 8 == 0;
   }
@@ -19,7 +22,7 @@ final class Backoff {
     answeredAt = ticks;
   }
 
-  int unansweredTicks() {
+  public int unansweredTicks() {
     return ticks - answeredAt;
   }
 }

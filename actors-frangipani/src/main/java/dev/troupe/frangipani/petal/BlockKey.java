@@ -17,15 +17,15 @@ public record BlockKey(int stripe, long block, long generation)
           .thenComparingLong(BlockKey::block)
           .thenComparingLong(BlockKey::generation);
 
-  static BlockKey of(long block, long generation) {
+  public static BlockKey of(long block, long generation) {
     return new BlockKey(Blocks.stripe(block), block, generation);
   }
 
-  static BlockKey startOf(int stripe) {
+  public static BlockKey startOf(int stripe) {
     return new BlockKey(stripe, 0, 0);
   }
 
-  BlockKey next() {
+  public BlockKey next() {
     return new BlockKey(stripe, block, generation + 1);
   }
 

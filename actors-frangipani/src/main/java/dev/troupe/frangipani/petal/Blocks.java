@@ -16,12 +16,12 @@ public final class Blocks {
   /** The generation that stands for the disk as it is now, not for a snapshot. */
   public static final long LIVE = Long.MAX_VALUE;
 
-  static final int STRIPES = 4096;
+  public static final int STRIPES = 4096;
 
   /** A message takes no further block once it has so many bytes, or so many blocks. */
-  static final int BATCH_BYTES = 512 << 10;
+  public static final int BATCH_BYTES = 512 << 10;
 
-  static final int BATCH_BLOCKS = 1024;
+  public static final int BATCH_BLOCKS = 1024;
 
   private static final int EXTENT_BITS = 4;
 
@@ -33,7 +33,7 @@ public final class Blocks {
   }
 
   /** The stripes that may have blocks from {@code from} on and before {@code end}. */
-  static IntStream stripes(long from, long end) {
+  public static IntStream stripes(long from, long end) {
     long first = from >>> EXTENT_BITS;
     long last = (end - 1) >>> EXTENT_BITS;
     return last - first >= STRIPES

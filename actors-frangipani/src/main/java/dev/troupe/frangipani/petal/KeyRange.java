@@ -6,25 +6,25 @@ import org.apache.pekko.annotation.InternalApi;
 /** The keys from {@code from} on and before {@code to}. */
 @InternalApi
 public record KeyRange(BlockKey from, BlockKey to) implements KryoMessage {
-  static final KeyRange ALL = stripes(0, Blocks.STRIPES);
+  public static final KeyRange ALL = stripes(0, Blocks.STRIPES);
 
-  static KeyRange stripes(int from, int to) {
+  public static KeyRange stripes(int from, int to) {
     return new KeyRange(BlockKey.startOf(from), BlockKey.startOf(to));
   }
 
-  static KeyRange blocks(int stripe, long from, long end) {
+  public static KeyRange blocks(int stripe, long from, long end) {
     return new KeyRange(new BlockKey(stripe, from, 0), new BlockKey(stripe, end, 0));
   }
 
-  static KeyRange block(long block) {
+  public static KeyRange block(long block) {
     return blocks(Blocks.stripe(block), block, block + 1);
   }
 
-  KeyRange startingAt(BlockKey key) {
+  public KeyRange startingAt(BlockKey key) {
     return new KeyRange(key, to);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return from.compareTo(to) >= 0;
   }
 }

@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record Partition(List<Long> replicas, List<Long> joining, List<Long> targets)
     implements KryoMessage {
-  Partition joinedOnlyBy(Predicate<Long> able) {
+  public Partition joinedOnlyBy(Predicate<Long> able) {
     return new Partition(replicas, joining.stream().filter(able).toList(), targets);
   }
 }

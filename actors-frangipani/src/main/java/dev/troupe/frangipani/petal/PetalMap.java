@@ -32,11 +32,11 @@ public record PetalMap(
     return partitionOfStripe(Blocks.stripe(block));
   }
 
-  int partitionOfStripe(int stripe) {
+  public int partitionOfStripe(int stripe) {
     return stripe * partitions.size() / Blocks.STRIPES;
   }
 
-  KeyRange range(int partition) {
+  public KeyRange range(int partition) {
     int stripes = Blocks.STRIPES / partitions.size();
     return KeyRange.stripes(partition * stripes, (partition + 1) * stripes);
   }
@@ -88,7 +88,7 @@ public record PetalMap(
   }
 
   /** No later map than this one can have been adopted by the server of a disk. */
-  long lastEpochOf(long disk) {
+  public long lastEpochOf(long disk) {
     return servers.stream()
         .filter(server -> server.disk() == disk && !server.up())
         .mapToLong(Server::incarnation)
@@ -98,19 +98,19 @@ public record PetalMap(
         .orElse(epoch);
   }
 
-  PetalMap with(Leases later) {
+  public PetalMap with(Leases later) {
     return new PetalMap(epoch, leastCopies, servers, partitions, later, snapshots, manager);
   }
 
-  PetalMap with(Snapshots later) {
+  public PetalMap with(Snapshots later) {
     return new PetalMap(epoch, leastCopies, servers, partitions, leases, later, manager);
   }
 
-  PetalMap with(int min, List<Server> known, List<Partition> placed) {
+  public PetalMap with(int min, List<Server> known, List<Partition> placed) {
     return new PetalMap(epoch, min, known, placed, leases, snapshots, manager);
   }
 
-  PetalMap next(Address by) {
+  public PetalMap next(Address by) {
     return new PetalMap(
         epoch + 1, leastCopies, servers, partitions, leases, snapshots, Optional.of(by));
   }

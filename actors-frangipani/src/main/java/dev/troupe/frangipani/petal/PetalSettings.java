@@ -1,6 +1,7 @@
 package dev.troupe.frangipani.petal;
 
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /** {@code troupe.frangipani.petal}; {@code reference.conf} explains each value. */
 public record PetalSettings(
@@ -16,16 +17,19 @@ public record PetalSettings(
     Duration scrubPeriod) {
 
   /** Below this a server takes no write at all: its index must still be able to grow. */
-  long lastReserve() {
+  @InternalApi
+  public long lastReserve() {
     return keptFree / 4;
   }
 
   /** Below this a server gets no copies, so that there is still space to delete. */
-  long copyReserve() {
+  @InternalApi
+  public long copyReserve() {
     return keptFree / 2;
   }
 
-  long ticks(Duration time) {
+  @InternalApi
+  public long ticks(Duration time) {
     return time.toNanos() / heartbeat.toNanos();
   }
 }

@@ -15,7 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record Server(long disk, long incarnation, Address address, boolean up)
     implements KryoMessage {
-  Server down(long lastEpoch) {
+  public Server down(long lastEpoch) {
     return new Server(disk, lastEpoch, address, false);
   }
 }

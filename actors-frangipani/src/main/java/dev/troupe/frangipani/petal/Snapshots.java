@@ -18,30 +18,30 @@ import org.apache.pekko.annotation.InternalApi;
 public record Snapshots(
     long generation, List<Snapshot> taken, Optional<Snapshot> pending, boolean sweep)
     implements KryoMessage {
-  static final Snapshots NONE = new Snapshots(1, List.of(), Optional.empty(), false);
+  public static final Snapshots NONE = new Snapshots(1, List.of(), Optional.empty(), false);
 
   public Optional<Snapshot> named(String name) {
     return taken.stream().filter(snapshot -> snapshot.name().equals(name)).findFirst();
   }
 
   /** Whether a snapshot has a generation from {@code from} on and before {@code to}. */
-  boolean anyIn(long from, long to) {
+  public boolean anyIn(long from, long to) {
     return taken.stream()
         .anyMatch(snapshot -> from <= snapshot.generation() && snapshot.generation() < to);
   }
 
-  boolean admit(Snapshot wanted) {
+  public boolean admit(Snapshot wanted) {
     return pending.isEmpty()
         && wanted.generation() == generation
         && named(wanted.name()).isEmpty()
         && taken.size() < Snapshot.MOST;
   }
 
-  Snapshots withPending(Optional<Snapshot> wanted) {
+  public Snapshots withPending(Optional<Snapshot> wanted) {
     return new Snapshots(generation, taken, wanted, sweep);
   }
 
-  Snapshots completed() {
+  public Snapshots completed() {
     return new Snapshots(
         generation + 1,
         Stream.concat(taken.stream(), pending.stream()).toList(),
@@ -49,17 +49,17 @@ public record Snapshots(
         sweep);
   }
 
-  Snapshots without(Snapshot deleted) {
+  public Snapshots without(Snapshot deleted) {
     List<Snapshot> rest = taken.stream().filter(snapshot -> !snapshot.equals(deleted)).toList();
     return new Snapshots(generation, rest, pending, sweep || rest.size() < taken.size());
   }
 
   /** Of an older map. Its snapshots go, since their blocks may have been swept meanwhile. */
-  Snapshots reaching(long stored) {
+  public Snapshots reaching(long stored) {
     return stored > generation ? new Snapshots(stored, List.of(), Optional.empty(), true) : this;
   }
 
-  Snapshots swept() {
+  public Snapshots swept() {
     return new Snapshots(generation, taken, pending, false);
   }
 }

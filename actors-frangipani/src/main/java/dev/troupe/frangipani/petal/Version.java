@@ -13,7 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record Version(BlockKey key, long stamp, int length, byte[] bytes) implements KryoMessage {
   /** To write this removes the version of that key. */
-  static Version removal(BlockKey key) {
+  public static Version removal(BlockKey key) {
     return new Version(key, 0, 0, new byte[0]);
   }
 

@@ -20,6 +20,8 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespaceEditor;
 import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.protocol.GfsEvent;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;

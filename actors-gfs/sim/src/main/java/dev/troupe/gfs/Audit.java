@@ -6,6 +6,7 @@ import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.OwnFiles.Doubt;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.SimNode;

@@ -8,6 +8,7 @@ import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.Write;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.protocol.DataId;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;

@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.Pushed;
 import dev.troupe.gfs.GfsMessage.Write;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.Checksums;
+import dev.troupe.gfs.protocol.DataId;
 import dev.troupe.net.Address;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimSeeds;

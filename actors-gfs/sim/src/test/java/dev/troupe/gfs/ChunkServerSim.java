@@ -6,6 +6,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.disk.Checksums;
 import dev.troupe.gfs.disk.SimulatedFolder;
+import dev.troupe.gfs.protocol.DataId;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;

@@ -16,6 +16,8 @@ import dev.troupe.gfs.GfsMessage.TakeVersion;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.Checksums;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.protocol.DataId;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.VerifyReplica;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.master.ListingFigures;
-import dev.troupe.gfs.master.metadata.LazyIterators;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
 import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectKey;

@@ -6,6 +6,7 @@ import dev.troupe.gfs.GfsMessage.Register;
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
 import dev.troupe.gfs.GfsMessage.Unknown;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

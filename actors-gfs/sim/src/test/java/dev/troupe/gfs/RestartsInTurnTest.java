@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsMessage.Places;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;

@@ -1,7 +1,7 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.DataId;
 import dev.troupe.gfs.disk.Piece;
+import dev.troupe.gfs.protocol.DataId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.chunkserver;
 
-import dev.troupe.gfs.DataId;
 import dev.troupe.gfs.GfsMessage.Applied;
 import dev.troupe.gfs.GfsMessage.Apply;
 import dev.troupe.gfs.GfsMessage.GrantLease;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.GfsMessage.Write;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.disk.Piece;
+import dev.troupe.gfs.protocol.DataId;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage.Register;
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
-import dev.troupe.gfs.ReplicaReport;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.troupe.gfs.chunkserver;
 
 import dev.troupe.gfs.ChunkServerSettings;
-import dev.troupe.gfs.DataId;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.gfs.disk.DamagedException;
+import dev.troupe.gfs.protocol.DataId;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;

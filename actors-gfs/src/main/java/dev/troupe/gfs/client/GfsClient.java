@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.disk.LocalReplica;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import java.util.Optional;
 import java.util.function.BiFunction;

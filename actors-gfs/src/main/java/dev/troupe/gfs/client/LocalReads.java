@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage.Answer;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.ReplicaFile;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.disk.LocalReplica;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
@@ -11,6 +10,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.disk.Unverified;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import dev.troupe.net.LentBytes;
 import java.util.ArrayDeque;

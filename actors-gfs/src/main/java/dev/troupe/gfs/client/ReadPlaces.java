@@ -1,6 +1,6 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

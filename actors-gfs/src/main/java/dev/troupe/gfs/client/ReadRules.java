@@ -1,9 +1,9 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.Lease;
+import dev.troupe.gfs.protocol.ChunkPlace;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;

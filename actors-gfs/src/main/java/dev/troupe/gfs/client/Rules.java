@@ -1,11 +1,11 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.RefusalTexts;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;

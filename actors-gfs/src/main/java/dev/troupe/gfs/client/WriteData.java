@@ -1,12 +1,12 @@
 package dev.troupe.gfs.client;
 
-import dev.troupe.gfs.DataId;
 import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.Lease;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.protocol.DataId;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package dev.troupe.gfs.client;
 
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.Lease;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.net.Address;
 import java.util.ArrayList;

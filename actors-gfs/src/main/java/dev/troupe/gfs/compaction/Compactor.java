@@ -10,7 +10,7 @@ import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.PackEntry;
-import dev.troupe.gfs.master.metadata.TableSweep;
+import dev.troupe.gfs.master.metadata.table.TableSweep;
 import dev.troupe.gfs.master.packs.CompactionRules;
 import dev.troupe.net.Address;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.common.FolderRow.Totals;
@@ -13,8 +12,9 @@ import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.HiddenName;
 import dev.troupe.gfs.master.metadata.Namespace;
-import dev.troupe.gfs.master.metadata.TableSweep;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.metadata.table.TableSweep;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

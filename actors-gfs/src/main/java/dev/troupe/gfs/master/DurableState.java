@@ -1,8 +1,8 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.log.LogPosition;
 import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.protocol.GfsEvent;
 
 /**
  * The metadata after the last durable event, as the {@link MasterActor}'s state in Pekko

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.HeapRules;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.NamespacePath;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

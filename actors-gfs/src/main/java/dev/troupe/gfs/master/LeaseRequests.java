@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -17,6 +16,7 @@ import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.MasterCommand;
 import dev.troupe.gfs.MasterStatus;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.master.log.OperationLog;
 import dev.troupe.gfs.master.log.Standby;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.NodeClock;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -18,6 +17,7 @@ import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.packs.Packs;
 import dev.troupe.gfs.master.quotas.Quotas;
 import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.OnBehalf;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,7 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.NamespacePathRules;
@@ -26,6 +24,8 @@ import dev.troupe.gfs.objects.ListRules;
 import dev.troupe.gfs.objects.ObjectException;
 import dev.troupe.gfs.objects.ObjectNames;
 import dev.troupe.gfs.objects.ObjectRules;
+import dev.troupe.gfs.protocol.ChunkPlace;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.protocol.ObjectMessage.ObjectFound;
 import dev.troupe.gfs.protocol.ObjectMessage.PutObject;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Locate;
@@ -18,6 +17,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.net.Address;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsEvent.SnapshotTaken;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Working;
@@ -18,6 +16,8 @@ import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.SnapshotUnderWay;
 import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.master.quotas.Quotas;
+import dev.troupe.gfs.protocol.GfsEvent;
+import dev.troupe.gfs.protocol.GfsEvent.SnapshotTaken;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
@@ -8,6 +7,7 @@ import dev.troupe.gfs.common.RefusalTexts;
 import dev.troupe.gfs.master.metadata.AppendRules;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.Optional;
 import java.util.TreeMap;
 

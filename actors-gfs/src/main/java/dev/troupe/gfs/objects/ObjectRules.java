@@ -2,7 +2,7 @@ package dev.troupe.gfs.objects;
 
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
 import java.util.Arrays;
 import java.util.Iterator;

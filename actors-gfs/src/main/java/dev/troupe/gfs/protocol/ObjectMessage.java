@@ -1,6 +1,5 @@
 package dev.troupe.gfs.protocol;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsMessage.Done;
 import dev.troupe.gfs.GfsMessage.FurtherAnswer;

@@ -1,2 +1,5 @@
-/** The conversations beyond the paper. Those of the paper are in {@code GfsMessage}. */
+/**
+ * The events of the operation log, the values in messages, and the conversations beyond the paper.
+ * Those of the paper are in {@code GfsMessage}.
+ */
 package dev.troupe.gfs.protocol;

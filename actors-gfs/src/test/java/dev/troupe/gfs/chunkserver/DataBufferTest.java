@@ -2,8 +2,8 @@ package dev.troupe.gfs.chunkserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.DataId;
 import dev.troupe.gfs.disk.Piece;
+import dev.troupe.gfs.protocol.DataId;
 import org.junit.jupiter.api.Test;
 
 class DataBufferTest {

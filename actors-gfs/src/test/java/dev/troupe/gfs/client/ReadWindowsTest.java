@@ -2,9 +2,9 @@ package dev.troupe.gfs.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.master.chunks.LeaseRules;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.troupe.gfs.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.ChunkPlace;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.protocol.ChunkPlace;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.gfs.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsLimits;
-import dev.troupe.gfs.Lease;
+import dev.troupe.gfs.protocol.Lease;
 import dev.troupe.net.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package dev.troupe.gfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

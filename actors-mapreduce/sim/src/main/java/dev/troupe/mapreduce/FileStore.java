@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
@@ -133,7 +134,7 @@ final class FileStore implements FileTree {
         .toList();
   }
 
-  /** As {@link JobFiles#lastChange}. */
+  /** As {@code JobFiles.lastChange}. */
   OptionalLong lastChange(String folder) {
     return below(folder).keySet().stream().mapToLong(writtenMillis::get).max();
   }
@@ -144,7 +145,7 @@ final class FileStore implements FileTree {
     watch.accept(path);
   }
 
-  /** As {@link JobFiles#move}. */
+  /** As {@code JobFiles.move}. */
   void move(String from, String to, boolean overwrite) {
     boolean taken = exists(to);
     if (!exists(from) && taken) {
@@ -178,7 +179,7 @@ final class FileStore implements FileTree {
         all.stream().mapToLong(bytes -> bytes.length).sum());
   }
 
-  /** As {@link JobFiles#merge}. */
+  /** As {@code JobFiles.merge}. */
   FolderMerge.Outcome merge(FolderMerge merge) {
     String from = merge.from();
     String to = merge.to();

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;

@@ -2,12 +2,18 @@ package dev.troupe.mapreduce;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.mapreduce.client.RequestRepeater;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.registry.JobRegistry;
 import dev.troupe.mapreduce.scratch.SpaceWatch;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.InProcessRunner;
 import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.worker.Worker;
+import dev.troupe.mapreduce.worker.WorkerSetup;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.HoldingNetwork;

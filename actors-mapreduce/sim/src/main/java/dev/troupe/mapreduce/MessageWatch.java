@@ -1,14 +1,15 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
-import dev.troupe.mapreduce.MapReduceMessage.Order;
-import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.MapReduceMessage.Settle;
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.protocol.AttemptState;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.FetchOutputs;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Order;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputBatch;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Settle;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.WatchedNetwork;

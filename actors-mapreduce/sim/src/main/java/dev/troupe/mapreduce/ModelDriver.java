@@ -2,7 +2,6 @@ package dev.troupe.mapreduce;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -11,6 +10,10 @@ import dev.troupe.mapreduce.api.Nothing;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Drive;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.net.Network;
 import java.time.Duration;
 import java.util.HashMap;

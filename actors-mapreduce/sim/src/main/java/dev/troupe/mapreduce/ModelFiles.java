@@ -2,6 +2,8 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import java.nio.file.Path;
 import java.util.Collection;

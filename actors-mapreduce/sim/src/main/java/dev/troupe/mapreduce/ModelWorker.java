@@ -1,12 +1,14 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.MapReduceMessage.Order;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.MapReduceMessage.Settle;
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptState;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Order;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Settle;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
@@ -22,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Speaks to a coordinator as a {@link Worker} does, but has no actors, disk or data: a task only
+ * Speaks to a coordinator as a {@code Worker} does, but has no actors, disk or data: a task only
  * takes time. Thousands of them fit into one JVM.
  */
 final class ModelWorker {

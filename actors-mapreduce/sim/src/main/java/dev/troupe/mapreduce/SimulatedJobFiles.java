@@ -6,6 +6,8 @@ import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.testkit.sim.SimNode;
 import java.nio.file.Path;
 import java.time.Duration;

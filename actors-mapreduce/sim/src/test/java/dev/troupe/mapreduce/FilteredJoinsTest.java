@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.testkit.sim.SimFailure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,8 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.storage.OutputCommit;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.mapreduce.protocol.MastersBehavior;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.PipelineStage;
 import java.nio.file.Path;
 import java.time.Duration;

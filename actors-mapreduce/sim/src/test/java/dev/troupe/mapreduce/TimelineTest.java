@@ -3,6 +3,9 @@ package dev.troupe.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.TimedAttempt;
+import dev.troupe.mapreduce.protocol.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.mapreduce.protocol.TimedAttempt;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;

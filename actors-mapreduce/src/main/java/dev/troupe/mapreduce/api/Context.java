@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.api;
 
-import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import java.nio.file.Path;
 
 /** What user code can do while it is called, in the thread that has called it. */

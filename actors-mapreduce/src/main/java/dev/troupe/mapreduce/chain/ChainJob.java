@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.chain;
 
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.chain;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobAccepted;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -3,9 +3,9 @@ package dev.troupe.mapreduce.commit;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
-import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import java.util.List;

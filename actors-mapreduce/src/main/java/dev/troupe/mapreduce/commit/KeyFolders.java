@@ -3,11 +3,11 @@ package dev.troupe.mapreduce.commit;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.key.InputDigest;
 import dev.troupe.mapreduce.key.RunRecords;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.commit;
 
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import java.util.ArrayList;
 import java.util.HashMap;

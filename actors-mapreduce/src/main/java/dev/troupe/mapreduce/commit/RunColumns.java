@@ -2,8 +2,8 @@ package dev.troupe.mapreduce.commit;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.input.OutlineReader;
 import dev.troupe.mapreduce.task.logged.LogSource;

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.commit;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.key.EarlierRun;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.util.Map;
 import java.util.Optional;

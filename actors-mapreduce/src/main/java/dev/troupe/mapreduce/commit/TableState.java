@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.commit;
 
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.files.LoggedTable;

@@ -3,11 +3,11 @@ package dev.troupe.mapreduce.commit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.merge.FolderMerge;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import dev.troupe.mapreduce.task.packing.OutputPacking;

@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
 import dev.troupe.mapreduce.task.AttemptId;
 
 /** Observes the attempts of a coordinator, whose decisions never depend on it. */

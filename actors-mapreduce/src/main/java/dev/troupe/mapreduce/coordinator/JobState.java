@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.coordinator;
 
 import dev.troupe.mapreduce.JobPhase;
-import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.OfCoordinator;
 
 /**
  * The phase of a job at its {@link Coordinator}, which handles commands by it (§3.1, §3.3). The

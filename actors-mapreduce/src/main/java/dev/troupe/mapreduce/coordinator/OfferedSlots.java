@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
-import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.TaskId.Kind;
+import dev.troupe.mapreduce.worker.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.AttemptReport.MissingOutput;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.net.Address;

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptReport.MissingOutput;
-import dev.troupe.mapreduce.MapReduceActors;
-import dev.troupe.mapreduce.MapReduceMessage.OutputNode;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.protocol.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputNode;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputsAt;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.net.Address;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptOutcome;
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
-import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
-import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
-import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
-import dev.troupe.mapreduce.TaskTrouble;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.AttemptFailed;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapsLost;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.OfCoordinator;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.ReduceFinished;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.protocol.TaskTrouble;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Counters;

@@ -1,18 +1,18 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptOutcome;
-import dev.troupe.mapreduce.AttemptReport;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.MapReduceMessage.Settle;
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.coordinator.Rules.Assignment;
 import dev.troupe.mapreduce.coordinator.Rules.Free;
 import dev.troupe.mapreduce.coordinator.TaskTable.Attempt;
 import dev.troupe.mapreduce.migration.RestartedJobs;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Settle;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;

@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.share.Offer;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;

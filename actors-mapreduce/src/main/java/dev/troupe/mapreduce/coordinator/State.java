@@ -1,15 +1,15 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.JobSnapshot;
-import dev.troupe.mapreduce.JobSnapshot.MapsOn;
-import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
-import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
-import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
-import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
-import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
-import dev.troupe.mapreduce.TaskTrouble;
+import dev.troupe.mapreduce.protocol.JobSnapshot;
+import dev.troupe.mapreduce.protocol.JobSnapshot.MapsOn;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.AttemptFailed;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.CoordinatorBegan;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapsLost;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.OfCoordinator;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.ReduceFinished;
+import dev.troupe.mapreduce.protocol.TaskTrouble;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.AttemptState;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptState;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;

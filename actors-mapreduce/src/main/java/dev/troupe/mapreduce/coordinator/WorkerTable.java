@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.coordinator;
 
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.jobs;
 
-import static dev.troupe.mapreduce.task.AbsentField.FIELD;
-import static dev.troupe.mapreduce.task.AbsentField.WITHOUT_FIELD;
+import static dev.troupe.mapreduce.task.check.AbsentField.FIELD;
+import static dev.troupe.mapreduce.task.check.AbsentField.WITHOUT_FIELD;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.CsvRow;

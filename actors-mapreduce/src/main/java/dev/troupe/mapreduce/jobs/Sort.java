@@ -5,7 +5,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Nothing;
-import dev.troupe.mapreduce.task.AbsentField;
+import dev.troupe.mapreduce.task.check.AbsentField;
 
 /**
  * All lines in the order of their code points. Each output file has a range of them, so that the

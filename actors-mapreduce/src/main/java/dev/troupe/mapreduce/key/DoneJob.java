@@ -2,11 +2,11 @@ package dev.troupe.mapreduce.key;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.leftover;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.MapReduceSettings;
-import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.registry.RegistryState;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.List;

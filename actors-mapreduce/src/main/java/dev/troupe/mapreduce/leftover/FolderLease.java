@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.leftover;
 
-import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.storage.JobFiles;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;

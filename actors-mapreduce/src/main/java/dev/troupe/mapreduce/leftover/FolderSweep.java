@@ -2,8 +2,8 @@ package dev.troupe.mapreduce.leftover;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.migration;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.MapReduceEvent;
-import dev.troupe.mapreduce.TaskTrouble;
+import dev.troupe.mapreduce.protocol.MapReduceEvent;
+import dev.troupe.mapreduce.protocol.TaskTrouble;
 import java.util.List;
 
 /** A coordinator's snapshot in format 2, which has its tasks' events whole. */

@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce.migration;
 
-import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
-import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
-import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
-import dev.troupe.mapreduce.MastersBehavior;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.CoordinatorBegan;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.OfCoordinator;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.ReduceFinished;
+import dev.troupe.mapreduce.protocol.MastersBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

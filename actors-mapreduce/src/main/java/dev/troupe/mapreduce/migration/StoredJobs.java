@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.migration;
 
-import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.registry.AcceptedJobs;
 import dev.troupe.mapreduce.task.JobFormat;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.migration;
 
-import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Submit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.JobFingerprint;
-import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import java.io.BufferedInputStream;

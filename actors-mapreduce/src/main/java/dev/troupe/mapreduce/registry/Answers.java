@@ -1,13 +1,12 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.MapReduceMessage.AskJob;
-import dev.troupe.mapreduce.MapReduceMessage.ClientRequest;
-import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
-import dev.troupe.mapreduce.MapReduceMessage.Job;
-import dev.troupe.mapreduce.MapReduceMessage.Refused;
-import dev.troupe.mapreduce.MapReduceMessage.Submit;
-import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.AskJob;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ClientRequest;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.FromDriver;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Job;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Refused;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Submit;
 import dev.troupe.net.Network;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.registry;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 

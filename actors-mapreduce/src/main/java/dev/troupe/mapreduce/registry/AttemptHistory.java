@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
-import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.mapreduce.MapReduceSettings;
-import dev.troupe.mapreduce.MastersBehavior;
-import dev.troupe.mapreduce.Timeline;
 import dev.troupe.mapreduce.coordinator.AttemptListener;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.AskTimeline;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.JobTimeline;
+import dev.troupe.mapreduce.protocol.MastersBehavior;
+import dev.troupe.mapreduce.protocol.Timeline;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.net.StashGuard;

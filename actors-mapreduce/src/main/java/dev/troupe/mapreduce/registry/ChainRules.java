@@ -2,14 +2,13 @@ package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
-import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.FromDriver;
 import dev.troupe.net.users.Login;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.JobFingerprint;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
-import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
-import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
-import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
-import dev.troupe.mapreduce.MapReduceMessage.FromDriver;
-import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
@@ -16,6 +8,12 @@ import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.RegisteredChain;
 import dev.troupe.mapreduce.owner.OwnedJobRules;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobEnded;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobStarted;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.OfRegistry;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.FromDriver;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.net.users.Login;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.RegisteredChain;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.version.CodeVersion;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.registry;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.Timeline;
+import dev.troupe.mapreduce.protocol.Timeline;
 import dev.troupe.mapreduce.share.RetentionRules;
 import java.util.LinkedHashMap;
 import java.util.List;

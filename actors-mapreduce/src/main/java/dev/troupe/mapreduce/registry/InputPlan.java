@@ -2,21 +2,21 @@ package dev.troupe.mapreduce.registry;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.MapperInputs;
-import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.filter.FolderSkipping;
-import dev.troupe.mapreduce.task.input.CsvCuts;
+import dev.troupe.mapreduce.task.input.csv.CsvCuts;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

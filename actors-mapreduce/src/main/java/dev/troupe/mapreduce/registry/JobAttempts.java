@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.AttemptOutcome;
-import dev.troupe.mapreduce.TimedAttempt;
-import dev.troupe.mapreduce.Timeline;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.TimedAttempt;
+import dev.troupe.mapreduce.protocol.Timeline;
 import dev.troupe.mapreduce.task.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.MapReduceSettings.Limits;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.commit.RereadInputs;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.storage.PinnedFiles;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;

@@ -2,13 +2,13 @@ package dev.troupe.mapreduce.registry;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.JobKey;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.key.DoneJob;
 import dev.troupe.mapreduce.key.InputDigest;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

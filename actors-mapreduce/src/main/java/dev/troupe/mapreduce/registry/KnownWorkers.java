@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.sandbox.Sandboxes;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;

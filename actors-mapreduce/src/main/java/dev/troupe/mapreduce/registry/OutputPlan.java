@@ -2,10 +2,10 @@ package dev.troupe.mapreduce.registry;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.util.Collections;

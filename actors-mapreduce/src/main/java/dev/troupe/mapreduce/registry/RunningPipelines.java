@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.registry;
 
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.RegisteredJob;
+import dev.troupe.mapreduce.protocol.RegisteredJob;
 import dev.troupe.mapreduce.task.PipelineStage;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.registry;
 
-import dev.troupe.mapreduce.MapReduceMessage.AskJob;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.AskJob;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

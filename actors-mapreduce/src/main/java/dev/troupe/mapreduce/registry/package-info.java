@@ -1,5 +1,5 @@
 /**
- * The parts of {@link dev.troupe.mapreduce.JobRegistry}, which plans and admits jobs, starts a
- * coordinator for each, and keeps their history. Read {@code Admission} and {@code Coordinators}.
+ * Plans and admits jobs, starts a coordinator for each, and keeps their history. Read {@code
+ * JobRegistry}, {@code Admission} and {@code Coordinators}.
  */
 package dev.troupe.mapreduce.registry;

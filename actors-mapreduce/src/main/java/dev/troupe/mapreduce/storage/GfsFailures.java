@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.storage;
 
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.util.EnumSet;
 import java.util.Set;

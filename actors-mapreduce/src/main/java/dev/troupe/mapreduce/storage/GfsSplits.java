@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.storage;
 
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.table.BinaryFormat;

@@ -1,15 +1,12 @@
 package dev.troupe.mapreduce.storage;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.EmptyInputs;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableWrite;
-import dev.troupe.mapreduce.task.AbsentField;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.check.AbsentField;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.output.EmptyParts;

@@ -1,12 +1,11 @@
 package dev.troupe.mapreduce.storage;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Libraries;
-import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

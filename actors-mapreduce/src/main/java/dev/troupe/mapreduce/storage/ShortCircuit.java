@@ -6,7 +6,6 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.disk.LocalReplica;
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.ReduceResult;

@@ -36,7 +36,7 @@ public final class AttemptPolicy {
         : List.of("mapreduce.reduce.maxattempts", "mapred.reduce.max.attempts");
   }
 
-  static Stream<String> names() {
+  public static Stream<String> names() {
     return Stream.of(TaskId.Kind.values())
         .flatMap(kind -> Stream.concat(backupNames(kind).stream(), attemptNames(kind).stream()));
   }

@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.commit.EmptyInputs;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.pipeline.operator.Step;
+import dev.troupe.mapreduce.task.check.ParameterCheck;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
 import java.util.HashMap;
@@ -112,7 +113,7 @@ public final class ChainRun implements Steps {
      */
     void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters);
 
-    /** See {@link OptionalColumns}. */
+    /** See {@code OptionalColumns}. */
     void checkOptionals(List<String> inputs, Class<?> row, Map<String, String> parameters);
 
     /** About how many bytes a job with one mapper would read; 0 if that cannot be found out. */

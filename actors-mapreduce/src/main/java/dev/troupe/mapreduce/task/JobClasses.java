@@ -123,7 +123,7 @@ public final class JobClasses {
   }
 
   /** The classes for a map task of the same job, which may have another mapper. */
-  JobClasses of(JobSpec task) {
+  public JobClasses of(JobSpec task) {
     boolean same =
         stage == null && task.mapper().equals(job.mapper()) && task.input() == job.input();
     return same ? this : new JobClasses(task, loader);
@@ -193,7 +193,7 @@ public final class JobClasses {
   }
 
   /** The type in which the mapper takes a table's rows. */
-  Type rowType() {
+  public Type rowType() {
     Type taken = join == null ? mapper.get(1) : join.input();
     return TableParameters.givesRowsAs(taken) ? taken : JsonValue.class;
   }

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.task.check.OptionalColumns;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.ListingRules;

@@ -55,7 +55,7 @@ public final class NativeText {
   }
 
   /** The path from a folder's listing, if its text names the same file. */
-  static Path checked(Path listed) {
+  public static Path checked(Path listed) {
     garbled(listed)
         .ifPresent(
             why -> {

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.side.SideCopies;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;

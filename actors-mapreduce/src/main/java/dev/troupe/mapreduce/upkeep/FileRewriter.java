@@ -2,18 +2,18 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Steps;
 import dev.troupe.mapreduce.commit.PartNames;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.ChainRun;
-import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;

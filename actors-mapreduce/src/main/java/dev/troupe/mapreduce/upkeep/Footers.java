@@ -2,9 +2,9 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileList;

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.upkeep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobBuilder;
@@ -15,13 +14,14 @@ import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableState.File;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.Counters;
-import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.filter.RowFilter;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.packing.OutputKinds;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnLists;
 import dev.troupe.mapreduce.task.table.ColumnMapping;

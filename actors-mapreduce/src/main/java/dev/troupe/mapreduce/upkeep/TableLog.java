@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.upkeep;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.time.Duration;

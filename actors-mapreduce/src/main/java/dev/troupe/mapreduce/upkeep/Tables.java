@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.upkeep;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.SourceFile;

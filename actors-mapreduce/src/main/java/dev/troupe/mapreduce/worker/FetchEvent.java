@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptReport.MissingOutput;
 import dev.troupe.mapreduce.task.ReduceTask.Segment;
 import java.util.List;
 

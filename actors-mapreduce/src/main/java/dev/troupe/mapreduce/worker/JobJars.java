@@ -1,15 +1,15 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.owner.JobOwner;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.storage.PinnedFiles;
 import dev.troupe.mapreduce.task.Libraries;
 import dev.troupe.mapreduce.task.NativeText;
-import dev.troupe.mapreduce.task.SideFiles;
-import dev.troupe.mapreduce.task.SideFolders;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.side.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.MapReduceMessage.Order;
-import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Order;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ReportSeen;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.task.PipelineStage;
 import java.util.HashSet;
 import java.util.List;

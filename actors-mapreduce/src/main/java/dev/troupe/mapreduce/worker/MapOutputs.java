@@ -1,12 +1,11 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.MapReduceActors;
-import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
-import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
-import dev.troupe.mapreduce.MapReduceMessage.OutputCursor;
-import dev.troupe.mapreduce.MapReduceMessage.OutputPart;
 import dev.troupe.mapreduce.MapReduceSettings.Shuffle;
-import dev.troupe.mapreduce.WorkerSetup;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.FetchOutputs;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputBatch;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputCursor;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputPart;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.worker.Folder.Partition;

@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.AttemptState;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptState;
 import dev.troupe.mapreduce.scratch.SpaceWatch;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Counters;

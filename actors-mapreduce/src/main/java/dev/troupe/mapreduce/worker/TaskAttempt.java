@@ -1,14 +1,13 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.AttemptReport;
-import dev.troupe.mapreduce.AttemptReport.MissingOutput;
-import dev.troupe.mapreduce.AttemptState;
-import dev.troupe.mapreduce.MapReduceMessage.Order;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.MapReduceMessage.Settle;
-import dev.troupe.mapreduce.WorkerSetup;
+import dev.troupe.mapreduce.protocol.AttemptReport;
+import dev.troupe.mapreduce.protocol.AttemptReport.MissingOutput;
+import dev.troupe.mapreduce.protocol.AttemptState;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Order;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.ReduceTask.Segment;

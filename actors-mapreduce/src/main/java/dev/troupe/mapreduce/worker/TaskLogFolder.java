@@ -2,12 +2,12 @@ package dev.troupe.mapreduce.worker;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.scratch.FileBytes;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.NodeClock;

@@ -1,15 +1,15 @@
 package dev.troupe.mapreduce.worker;
 
-import dev.troupe.mapreduce.MapReduceActors;
-import dev.troupe.mapreduce.MapReduceMessage.ListLogs;
-import dev.troupe.mapreduce.MapReduceMessage.LogList;
-import dev.troupe.mapreduce.MapReduceMessage.LogPiece;
-import dev.troupe.mapreduce.MapReduceMessage.ReadLog;
-import dev.troupe.mapreduce.MapReduceMessage.Refused;
-import dev.troupe.mapreduce.MapReduceMessage.ToClient;
-import dev.troupe.mapreduce.MapReduceMessage.ToLogs;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ListLogs;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.LogList;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.LogPiece;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ReadLog;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Refused;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ToClient;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.ToLogs;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;

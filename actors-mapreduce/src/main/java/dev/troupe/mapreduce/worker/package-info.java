@@ -1,6 +1,5 @@
 /**
- * The parts of {@link dev.troupe.mapreduce.Worker}, which runs tasks and serves their output
- * (§3.1). Read {@code Slots} and {@code TaskAttempt}, then {@code MapOutputs} and {@code
- * OutputFetcher} for the shuffle.
+ * Runs tasks and serves their output (§3.1). Read {@code Worker}, {@code Slots} and {@code
+ * TaskAttempt}, then {@code MapOutputs} and {@code OutputFetcher} for the shuffle.
  */
 package dev.troupe.mapreduce.worker;

@@ -2,9 +2,9 @@ package dev.troupe.mapreduce.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.mapreduce.MapReduceActors;
-import dev.troupe.mapreduce.MapReduceMessage.OutputNode;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputNode;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.OutputsAt;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;

@@ -3,12 +3,12 @@ package dev.troupe.mapreduce.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.kryo.KryoCodec;
-import dev.troupe.mapreduce.JobSnapshot;
-import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
-import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceKryo;
+import dev.troupe.mapreduce.protocol.JobSnapshot;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.CoordinatorBegan;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapFinished;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.MapsLost;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;

@@ -3,13 +3,12 @@ package dev.troupe.mapreduce.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.kryo.KryoCodec;
-import dev.troupe.mapreduce.MapReduceEvent;
-import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceKryo;
-import dev.troupe.mapreduce.RegistryState;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.protocol.MapReduceEvent;
+import dev.troupe.mapreduce.protocol.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.NetKryo;
 import java.util.ArrayList;

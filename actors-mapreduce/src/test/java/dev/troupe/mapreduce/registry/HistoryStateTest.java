@@ -1,18 +1,18 @@
 package dev.troupe.mapreduce.registry;
 
-import static dev.troupe.mapreduce.AttemptOutcome.DONE;
-import static dev.troupe.mapreduce.AttemptOutcome.FAILED;
-import static dev.troupe.mapreduce.AttemptOutcome.LOST;
-import static dev.troupe.mapreduce.AttemptOutcome.OUTPUT_LOST;
-import static dev.troupe.mapreduce.AttemptOutcome.RUNNING;
-import static dev.troupe.mapreduce.AttemptOutcome.STOPPED;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.DONE;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.FAILED;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.LOST;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.OUTPUT_LOST;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.RUNNING;
+import static dev.troupe.mapreduce.protocol.AttemptOutcome.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.troupe.kryo.KryoCodec;
-import dev.troupe.mapreduce.AttemptOutcome;
 import dev.troupe.mapreduce.MapReduceKryo;
-import dev.troupe.mapreduce.TimedAttempt;
+import dev.troupe.mapreduce.protocol.AttemptOutcome;
+import dev.troupe.mapreduce.protocol.TimedAttempt;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.NetKryo;

@@ -2,8 +2,6 @@ package dev.troupe.mapreduce.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.check.ParameterCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

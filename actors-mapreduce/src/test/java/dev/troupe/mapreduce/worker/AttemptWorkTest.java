@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.mapreduce.GfsJobFiles;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.MapReduceMessage.RunMap;
-import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
-import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.storage.GfsJobFiles;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.RaftState;
 import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;
 import java.util.Map;

@@ -1,12 +1,13 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.RaftState;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fault by which a group without {@link StorageIds} loses what it has acknowledged: a minority
+ * The fault by which a group without {@code StorageIds} loses what it has acknowledged: a minority
  * is down while the others commit; then these stop, and one of them comes back with an empty disk,
  * to make a majority with the members that have missed it all.
  */

@@ -1,5 +1,9 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.apply.StopsForGood;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.role.RaftNode;
+import dev.troupe.raft.setup.RaftSetup;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

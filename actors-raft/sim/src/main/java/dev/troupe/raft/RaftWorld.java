@@ -1,6 +1,16 @@
 package dev.troupe.raft;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.apply.RaftApplier;
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.setup.RaftSetup;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;

@@ -1,5 +1,9 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.protocol.ClientMessage;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

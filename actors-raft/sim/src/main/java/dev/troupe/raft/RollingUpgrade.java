@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.member.FinalSnapshot;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.protocol.RaftNetwork;
 import dev.troupe.testkit.sim.SimNodeContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 

@@ -55,13 +55,13 @@ final class SimCall extends Call {
   }
 
   @Override
-  protected void onReply(byte[] bytes) {
+  public void onReply(byte[] bytes) {
     reply = AppendStore.text(bytes);
     ended = sim.now();
   }
 
   @Override
-  protected void onFailure(CallFailure why) {
+  public void onFailure(CallFailure why) {
     failure = why;
     ended = sim.now();
   }

@@ -1,5 +1,10 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.transport.HeartbeatHub;
+import dev.troupe.raft.transport.SharedBeat;
 import dev.troupe.testkit.sim.SimNodeContext;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

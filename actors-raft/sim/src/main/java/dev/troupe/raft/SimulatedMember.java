@@ -1,5 +1,15 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.LocalGroupClient;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.role.MovableMember;
+import dev.troupe.raft.role.NoticePublisher;
+import dev.troupe.raft.setup.RaftSetup;
 import dev.troupe.testkit.sim.SimNodeContext;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;

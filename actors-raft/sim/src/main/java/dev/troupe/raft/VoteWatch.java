@@ -1,5 +1,7 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.protocol.RaftMessage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,10 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.role.NoticePublisher;
+import dev.troupe.raft.setup.RaftObserver;
 import java.util.Optional;
 
 /** Publishes a member's notices, which arrive later, and tells a watcher at once. */

@@ -1,5 +1,8 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftState;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Model;

@@ -1,5 +1,9 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.SessionLimits;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.session.SessionTable;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

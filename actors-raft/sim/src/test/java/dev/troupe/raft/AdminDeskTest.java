@@ -2,7 +2,8 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

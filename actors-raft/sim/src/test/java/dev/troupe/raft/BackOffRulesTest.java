@@ -2,10 +2,11 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.RequestVote;
-import dev.troupe.raft.RaftMessage.VoteReply;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
+import dev.troupe.raft.protocol.RaftMessage.VoteReply;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.RaftClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.testkit.judge.History;
@@ -195,12 +196,12 @@ final class Clerk {
     }
 
     @Override
-    protected void onReply(byte[] reply) {
+    public void onReply(byte[] reply) {
       request.answered(reply);
     }
 
     @Override
-    protected void onFailure(CallFailure failure) {
+    public void onFailure(CallFailure failure) {
       if (current == request && failure == CallFailure.OVERTAKEN) {
         lab.fail(name + " was overtaken by itself");
       }

@@ -2,6 +2,7 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.client.RaftClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvStateMachine;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class DeadlinesTest {
 
-  /** By so much {@link ClockSync} lets a follower differ from the leader that it succeeds. */
+  /** By so much {@code ClockSync} lets a follower differ from the leader that it succeeds. */
   private static final long HANDOVER_MILLIS = 100;
 
   private static final long ROUNDING_MILLIS = 2;
@@ -47,13 +48,13 @@ class DeadlinesTest {
     }
 
     @Override
-    protected void onReply(byte[] bytes) {
+    public void onReply(byte[] bytes) {
       reply = bytes;
       ended = now();
     }
 
     @Override
-    protected void onFailure(CallFailure failure) {
+    public void onFailure(CallFailure failure) {
       // Says nothing of the key.
     }
   }

@@ -2,10 +2,11 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.FrameRefused;
-import dev.troupe.raft.ClientMessage.Numbered;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.RaftMessage.AppendAccepted;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.ClientMessage.FrameRefused;
+import dev.troupe.raft.protocol.ClientMessage.Numbered;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

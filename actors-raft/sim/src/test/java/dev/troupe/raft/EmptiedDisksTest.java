@@ -2,6 +2,8 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.log.StorageIds;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,10 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.protocol.RaftMessage;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
@@ -20,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Figure 7: real members start with the logs of the figure, the one at the top becomes the leader
- * of term 8, and each of the followers a to f is brought into line (§5.3). {@link FastBackupTest}
+ * of term 8, and each of the followers a to f is brought into line (§5.3). {@code FastBackupTest}
  * says the same of the rules alone.
  */
 class Figure7Test {

@@ -2,8 +2,8 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.RequestVote;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.time.Duration;

@@ -1,6 +1,14 @@
 package dev.troupe.raft;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.setup.RaftSetup;
 import dev.troupe.testkit.sim.Nemesis;
 import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Sim;

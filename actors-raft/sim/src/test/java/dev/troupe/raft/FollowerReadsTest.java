@@ -2,10 +2,10 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
-import dev.troupe.raft.RaftMessage.RequestVote;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,12 @@ package dev.troupe.raft;
 import static dev.troupe.raft.PlayedGroup.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.AppendRejected;
-import dev.troupe.raft.RaftMessage.RequestVote;
-import dev.troupe.raft.RaftMessage.VoteReply;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.AppendRejected;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
+import dev.troupe.raft.protocol.RaftMessage.VoteReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

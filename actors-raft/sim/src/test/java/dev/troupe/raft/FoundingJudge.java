@@ -1,6 +1,11 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.setup.RaftObserver;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

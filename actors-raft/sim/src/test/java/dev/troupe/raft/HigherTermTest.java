@@ -2,12 +2,13 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendRejected;
-import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
-import dev.troupe.raft.RaftMessage.VoteReply;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendRejected;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
+import dev.troupe.raft.protocol.RaftMessage.VoteReply;
 import java.time.Duration;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;

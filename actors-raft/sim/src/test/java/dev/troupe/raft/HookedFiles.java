@@ -1,5 +1,7 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -1,10 +1,12 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendRejected;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
-import dev.troupe.raft.RaftMessage.VoteReply;
+import dev.troupe.raft.protocol.ClientMessage;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendRejected;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
+import dev.troupe.raft.protocol.RaftMessage.VoteReply;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import java.time.Duration;

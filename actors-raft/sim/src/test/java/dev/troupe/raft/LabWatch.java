@@ -1,6 +1,8 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

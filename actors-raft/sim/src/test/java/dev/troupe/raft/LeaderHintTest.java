@@ -2,12 +2,13 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.FrameRefused;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.ClientMessage.Read;
-import dev.troupe.raft.ClientMessage.ReadRefused;
-import dev.troupe.raft.ClientMessage.Refusal;
-import dev.troupe.raft.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.ClientMessage.FrameRefused;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.ClientMessage.Read;
+import dev.troupe.raft.protocol.ClientMessage.ReadRefused;
+import dev.troupe.raft.protocol.ClientMessage.Refusal;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

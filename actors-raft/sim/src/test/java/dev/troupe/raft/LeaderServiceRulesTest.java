@@ -2,13 +2,16 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.Answers;
-import dev.troupe.raft.ClientMessage.Numbered;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.ClientMessage.Read;
-import dev.troupe.raft.ClientMessage.ReadAnswers;
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.protocol.ClientMessage;
+import dev.troupe.raft.protocol.ClientMessage.Answers;
+import dev.troupe.raft.protocol.ClientMessage.Numbered;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.ClientMessage.Read;
+import dev.troupe.raft.protocol.ClientMessage.ReadAnswers;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

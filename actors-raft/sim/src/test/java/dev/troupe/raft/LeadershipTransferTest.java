@@ -2,7 +2,10 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.RequestVote;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;

@@ -1,5 +1,8 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.protocol.ClientMessage;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,16 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.LocalGroupClient;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.setup.RaftSetup;
+import dev.troupe.raft.transport.HeartbeatHub;
+import dev.troupe.raft.transport.TimerWheel;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;

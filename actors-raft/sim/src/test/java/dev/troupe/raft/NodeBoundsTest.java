@@ -2,11 +2,12 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.FrameRefused;
-import dev.troupe.raft.ClientMessage.Numbered;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.ClientMessage.Refusal;
-import dev.troupe.raft.RaftMessage.AppendEntries;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.ClientMessage.FrameRefused;
+import dev.troupe.raft.protocol.ClientMessage.Numbered;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.ClientMessage.Refusal;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

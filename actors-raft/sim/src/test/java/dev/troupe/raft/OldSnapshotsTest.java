@@ -1,7 +1,8 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.member.FinalSnapshot;
 import dev.troupe.testkit.sim.SimNode;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorRef;

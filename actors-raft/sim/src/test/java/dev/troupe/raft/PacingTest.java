@@ -2,10 +2,13 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
-import dev.troupe.raft.RaftMessage.RequestVote;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

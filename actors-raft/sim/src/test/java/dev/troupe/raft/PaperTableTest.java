@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The list of the paper's rules in paper-rules.txt names tests that are there. */
@@ -59,9 +61,11 @@ class PaperTableTest {
 
   private static String source(String test) throws IOException {
     for (Path folder : FOLDERS) {
-      Path file = folder.resolve(test + ".java");
-      if (Files.exists(file)) {
-        return Files.readString(file);
+      try (Stream<Path> files = Files.walk(folder)) {
+        Optional<Path> file = files.filter(it -> it.endsWith(test + ".java")).findFirst();
+        if (file.isPresent()) {
+          return Files.readString(file.get());
+        }
       }
     }
     throw new AssertionError("there is no " + test);

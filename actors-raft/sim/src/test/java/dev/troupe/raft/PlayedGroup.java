@@ -1,5 +1,17 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.ClientBounds;
+import dev.troupe.raft.client.ClientSetup;
+import dev.troupe.raft.client.LocalGroupClient;
+import dev.troupe.raft.client.RaftClient;
+import dev.troupe.raft.client.ReplyAssembly;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.protocol.ClientCommand;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.setup.RaftSetup;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;

@@ -2,10 +2,11 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendRejected;
-import dev.troupe.raft.RaftMessage.InstallSnapshot;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendRejected;
+import dev.troupe.raft.protocol.RaftMessage.InstallSnapshot;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;

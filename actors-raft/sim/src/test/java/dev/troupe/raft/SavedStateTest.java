@@ -2,6 +2,11 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.log.SnapshotMeta;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;

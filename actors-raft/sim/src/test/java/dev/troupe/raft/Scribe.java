@@ -1,5 +1,11 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.log.Durability;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.member.RaftStorage;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.setup.Parent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,11 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.leader.Probation;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.protocol.AdminMessage;
+import dev.troupe.raft.protocol.ClientMessage;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

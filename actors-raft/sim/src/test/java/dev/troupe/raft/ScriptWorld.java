@@ -1,6 +1,15 @@
 package dev.troupe.raft;
 
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftLog;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.protocol.ClientMessage;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
+import dev.troupe.raft.setup.RaftSetup;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;

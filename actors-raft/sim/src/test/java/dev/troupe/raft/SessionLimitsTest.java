@@ -2,13 +2,15 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.Answer;
-import dev.troupe.raft.ClientMessage.Answers;
-import dev.troupe.raft.ClientMessage.Numbered;
-import dev.troupe.raft.ClientMessage.Outcome;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.SessionLimits;
+import dev.troupe.raft.protocol.ClientMessage.Answer;
+import dev.troupe.raft.protocol.ClientMessage.Answers;
+import dev.troupe.raft.protocol.ClientMessage.Numbered;
+import dev.troupe.raft.protocol.ClientMessage.Outcome;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
 import dev.troupe.testkit.sim.SimClock;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;

@@ -2,6 +2,8 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.protocol.RaftMessage;
+import dev.troupe.raft.protocol.RaftNetwork;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSeeds;

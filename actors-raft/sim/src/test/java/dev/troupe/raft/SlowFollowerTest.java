@@ -2,16 +2,18 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.Read;
-import dev.troupe.raft.ClientMessage.ReadAnswers;
-import dev.troupe.raft.ClientMessage.ReadRefused;
-import dev.troupe.raft.ClientMessage.Refusal;
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.InstallSnapshot;
-import dev.troupe.raft.RaftMessage.ReadIndex;
-import dev.troupe.raft.RaftMessage.ReadIndexReply;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.protocol.ClientMessage.Read;
+import dev.troupe.raft.protocol.ClientMessage.ReadAnswers;
+import dev.troupe.raft.protocol.ClientMessage.ReadRefused;
+import dev.troupe.raft.protocol.ClientMessage.Refusal;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.InstallSnapshot;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
+import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,10 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftEvent.SnapshotInstalled;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
+import dev.troupe.raft.log.RaftEvent;
+import dev.troupe.raft.log.RaftEvent.SnapshotInstalled;
+import dev.troupe.raft.log.RaftState;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.io.IOException;

@@ -2,11 +2,14 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.Numbered;
-import dev.troupe.raft.ClientMessage.Propose;
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.InstallSnapshot;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.protocol.ClientMessage.Numbered;
+import dev.troupe.raft.protocol.ClientMessage.Propose;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.InstallSnapshot;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,8 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.RaftApplier.Speculate;
-import dev.troupe.raft.Speculator.Speculated;
+import dev.troupe.raft.apply.RaftApplier.Speculate;
+import dev.troupe.raft.apply.ReplayCost;
+import dev.troupe.raft.apply.Speculator;
+import dev.troupe.raft.apply.Speculator.Speculated;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.SessionLimits;
+import dev.troupe.raft.protocol.MemberProtocol;
+import dev.troupe.raft.session.SessionTable;
+import dev.troupe.raft.setup.Parent;
+import dev.troupe.raft.setup.RaftSetup;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Arrays;

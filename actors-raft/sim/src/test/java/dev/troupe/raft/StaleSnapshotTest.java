@@ -2,10 +2,13 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.AppendAccepted;
-import dev.troupe.raft.RaftMessage.AppendEntries;
-import dev.troupe.raft.RaftMessage.InstallSnapshot;
-import dev.troupe.raft.RaftMessage.SnapshotReply;
+import dev.troupe.raft.log.Entry;
+import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.protocol.RaftMessage.AppendAccepted;
+import dev.troupe.raft.protocol.RaftMessage.AppendEntries;
+import dev.troupe.raft.protocol.RaftMessage.InstallSnapshot;
+import dev.troupe.raft.protocol.RaftMessage.SnapshotReply;
+import dev.troupe.raft.snapshot.SnapshotFiles;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.client.RaftClient;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
@@ -340,12 +341,12 @@ final class Teller {
     }
 
     @Override
-    protected void onReply(byte[] reply) {
+    public void onReply(byte[] reply) {
       end(() -> then.accept(reply));
     }
 
     @Override
-    protected void onFailure(CallFailure failure) {
+    public void onFailure(CallFailure failure) {
       end(() -> otherwise.accept(failure));
     }
   }

@@ -2,7 +2,7 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.RaftMessage.RequestVote;
+import dev.troupe.raft.protocol.RaftMessage.RequestVote;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.raft.ClientMessage.Read;
-import dev.troupe.raft.ClientMessage.ReadAnswers;
-import dev.troupe.raft.ClientMessage.ReplyPart;
+import dev.troupe.raft.protocol.ClientMessage.Read;
+import dev.troupe.raft.protocol.ClientMessage.ReadAnswers;
+import dev.troupe.raft.protocol.ClientMessage.ReplyPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -16,12 +16,12 @@ final class OrderCall extends Call {
   }
 
   @Override
-  protected void onReply(byte[] reply) {
+  public void onReply(byte[] reply) {
     outcome.complete(new String(reply, UTF_8));
   }
 
   @Override
-  protected void onFailure(CallFailure failure) {
+  public void onFailure(CallFailure failure) {
     outcome.completeExceptionally(
         new IllegalStateException(
             failure + (failure.certainlyNotExecuted() ? ": not executed" : ": perhaps executed")));

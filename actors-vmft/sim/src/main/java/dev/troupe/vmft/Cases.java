@@ -2,10 +2,10 @@ package dev.troupe.vmft;
 
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
-import dev.troupe.vmft.VmMessage.Ack;
-import dev.troupe.vmft.VmMessage.Log;
-import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmWorld.Sent;
+import dev.troupe.vmft.protocol.VmMessage.Ack;
+import dev.troupe.vmft.protocol.VmMessage.Log;
+import dev.troupe.vmft.protocol.VmMessage.Segment;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

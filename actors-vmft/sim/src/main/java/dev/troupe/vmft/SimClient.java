@@ -4,7 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
-import dev.troupe.vmft.Packet.Kind;
+import dev.troupe.vmft.gateway.Gateway;
+import dev.troupe.vmft.gateway.Ports;
+import dev.troupe.vmft.protocol.GatewayInput;
+import dev.troupe.vmft.protocol.Packet;
+import dev.troupe.vmft.protocol.Packet.Kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.pekko.actor.typed.ActorRef;

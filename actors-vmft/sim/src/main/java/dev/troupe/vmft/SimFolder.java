@@ -1,6 +1,7 @@
 package dev.troupe.vmft;
 
 import dev.troupe.testkit.sim.SimFiles;
+import dev.troupe.vmft.storage.Folder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.vmft.GuestStatus.State;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.protocol.VmMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.function.Consumer;
 
 /** A request that a client has sent, and what the log has made of it. */

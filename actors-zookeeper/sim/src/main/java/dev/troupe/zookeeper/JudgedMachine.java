@@ -1,6 +1,8 @@
 package dev.troupe.zookeeper;
 
 import dev.troupe.raft.StateMachine;
+import dev.troupe.zookeeper.machine.Applied;
+import dev.troupe.zookeeper.machine.ZooKeeperMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

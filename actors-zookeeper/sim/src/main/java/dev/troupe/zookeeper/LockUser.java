@@ -2,7 +2,9 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.LockJudge;
-import dev.troupe.zookeeper.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.List;
 
 /**

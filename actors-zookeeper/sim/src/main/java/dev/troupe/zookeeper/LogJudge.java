@@ -1,6 +1,10 @@
 package dev.troupe.zookeeper;
 
-import dev.troupe.zookeeper.ZooKeeperEvent.Origin;
+import dev.troupe.zookeeper.machine.Applied;
+import dev.troupe.zookeeper.protocol.EventType;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.ZooKeeperEvent;
+import dev.troupe.zookeeper.protocol.ZooKeeperEvent.Origin;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

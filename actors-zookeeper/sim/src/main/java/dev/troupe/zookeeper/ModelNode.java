@@ -1,5 +1,8 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Stat;
+
 /** A znode of the {@link TreeModel}. Only the version of the model that made it changes it. */
 final class ModelNode {
   final Request.Create made;

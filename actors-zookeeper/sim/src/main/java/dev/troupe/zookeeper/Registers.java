@@ -3,6 +3,9 @@ package dev.troupe.zookeeper;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Model;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.List;
 
 /**

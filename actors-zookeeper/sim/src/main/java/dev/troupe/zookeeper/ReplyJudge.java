@@ -1,5 +1,8 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.Collection;
 
 /** Judges each reply that a client gets: its place in the order, its zxid and what it says. */

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper;
 
 import static dev.troupe.zookeeper.ZooKeeperWorld.MILLI;
 
+import dev.troupe.zookeeper.protocol.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,6 +2,11 @@ package dev.troupe.zookeeper;
 
 import static dev.troupe.zookeeper.ZooKeeperWorld.MILLI;
 
+import dev.troupe.zookeeper.protocol.Handshake;
+import dev.troupe.zookeeper.protocol.Packet;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.troupe.zookeeper;
 
-import dev.troupe.zookeeper.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Request.CreateMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

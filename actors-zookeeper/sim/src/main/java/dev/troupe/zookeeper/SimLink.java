@@ -1,6 +1,11 @@
 package dev.troupe.zookeeper;
 
 import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.zookeeper.protocol.Handshake;
+import dev.troupe.zookeeper.protocol.Packet;
+import dev.troupe.zookeeper.protocol.Peer;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.server.ZooKeeperServer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

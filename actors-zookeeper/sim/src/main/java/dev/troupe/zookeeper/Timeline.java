@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.zookeeper.tree.DataTree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

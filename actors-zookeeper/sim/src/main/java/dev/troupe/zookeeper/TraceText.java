@@ -2,6 +2,9 @@ package dev.troupe.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
+
 /** Requests and responses as text, for traces and for comparing those that hold arrays. */
 final class TraceText {
   private TraceText() {}

@@ -1,6 +1,11 @@
 package dev.troupe.zookeeper;
 
-import dev.troupe.zookeeper.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.EventType;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

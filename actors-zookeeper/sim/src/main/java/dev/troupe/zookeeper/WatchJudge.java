@@ -1,5 +1,10 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.zookeeper.protocol.EventType;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
+import dev.troupe.zookeeper.protocol.WatchKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,10 @@
 package dev.troupe.zookeeper;
 
-import dev.troupe.zookeeper.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.Response;
+import dev.troupe.zookeeper.protocol.WatchKind;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package dev.troupe.zookeeper.port;
 
-import dev.troupe.zookeeper.ErrorCode;
-import dev.troupe.zookeeper.Packet;
-import dev.troupe.zookeeper.Request;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Packet;
+import dev.troupe.zookeeper.protocol.Request;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;

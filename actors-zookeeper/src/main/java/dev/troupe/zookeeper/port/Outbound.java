@@ -1,8 +1,8 @@
 package dev.troupe.zookeeper.port;
 
-import dev.troupe.zookeeper.EventBacklog;
-import dev.troupe.zookeeper.Reply;
-import dev.troupe.zookeeper.Response;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Response;
+import dev.troupe.zookeeper.server.EventBacklog;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;

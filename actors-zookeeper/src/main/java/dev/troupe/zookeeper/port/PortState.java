@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.restore.RestoreGate;
-import dev.troupe.zookeeper.EventBacklog;
-import dev.troupe.zookeeper.Id;
-import dev.troupe.zookeeper.ZooKeeperServer;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.server.EventBacklog;
+import dev.troupe.zookeeper.server.ZooKeeperServer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;

@@ -1,10 +1,10 @@
 package dev.troupe.zookeeper.port;
 
-import dev.troupe.zookeeper.Acl;
-import dev.troupe.zookeeper.Id;
-import dev.troupe.zookeeper.Reply;
-import dev.troupe.zookeeper.Response;
-import dev.troupe.zookeeper.Stat;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Response;
+import dev.troupe.zookeeper.protocol.Stat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;

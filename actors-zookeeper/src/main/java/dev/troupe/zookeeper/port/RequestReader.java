@@ -2,14 +2,14 @@ package dev.troupe.zookeeper.port;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.zookeeper.Acl;
-import dev.troupe.zookeeper.ErrorCode;
-import dev.troupe.zookeeper.Handshake;
-import dev.troupe.zookeeper.Id;
-import dev.troupe.zookeeper.Packet;
-import dev.troupe.zookeeper.Request;
-import dev.troupe.zookeeper.Request.CreateMode;
-import dev.troupe.zookeeper.WatchKind;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Handshake;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.Packet;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Request.CreateMode;
+import dev.troupe.zookeeper.protocol.WatchKind;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.troupe.zookeeper.port;
 
-import dev.troupe.zookeeper.ErrorCode;
-import dev.troupe.zookeeper.Request;
-import dev.troupe.zookeeper.Response;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.protocol.Response;
 import java.util.Optional;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.users.Login;
-import dev.troupe.zookeeper.AclRules;
-import dev.troupe.zookeeper.ErrorCode;
-import dev.troupe.zookeeper.Id;
-import dev.troupe.zookeeper.Request;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.Request;
+import dev.troupe.zookeeper.tree.AclRules;
 
 /**
  * Holds one connection's requests against the cluster's users, before the server checks the ACLs. A

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.testkit.process.TcpRelay;
-import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.TestEnsemble;
+import dev.troupe.zookeeper.tree.AclRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

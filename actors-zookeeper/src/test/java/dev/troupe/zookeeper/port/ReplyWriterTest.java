@@ -3,10 +3,10 @@ package dev.troupe.zookeeper.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.zookeeper.ErrorCode;
-import dev.troupe.zookeeper.Reply;
-import dev.troupe.zookeeper.Response;
-import dev.troupe.zookeeper.Stat;
+import dev.troupe.zookeeper.protocol.ErrorCode;
+import dev.troupe.zookeeper.protocol.Reply;
+import dev.troupe.zookeeper.protocol.Response;
+import dev.troupe.zookeeper.protocol.Stat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;

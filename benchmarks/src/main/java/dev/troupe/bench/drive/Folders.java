@@ -1,6 +1,6 @@
 package dev.troupe.bench.drive;
 
-import dev.troupe.app.ops.Disk;
+import dev.troupe.app.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

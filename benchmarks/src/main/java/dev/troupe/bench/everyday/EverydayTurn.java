@@ -3,7 +3,7 @@ package dev.troupe.bench.everyday;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
-import dev.troupe.app.ops.PidFile;
+import dev.troupe.app.process.PidFile;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Nodes;
@@ -84,10 +84,10 @@ public final class EverydayTurn {
       }
       if (nodes instanceof TroupeNodes local) {
         killLeaders(local);
-}
-}
-Folders.delete(folder);
-return resident;
+      }
+    }
+    Folders.delete(folder);
+    return resident;
   }
 
   /** Times the ports and the small commands on new nodes. */
@@ -110,8 +110,8 @@ return resident;
       ports.run("SFTP", clients.sftp(folder));
       awaitCompilers();
       new CommandWorks(folder, this::command).small();
-}
-Folders.delete(folder);
+    }
+    Folders.delete(folder);
   }
 
   private void start() throws IOException, InterruptedException {

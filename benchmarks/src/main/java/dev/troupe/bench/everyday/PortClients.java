@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.bench.everyday.PortWorks.Client;
 import dev.troupe.bench.fs.Sftp;
 import dev.troupe.bench.network.Login;
@@ -89,7 +89,8 @@ record PortClients(Place node, Optional<Login> login) {
   }
 
   Client redis() {
-    var config = DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(LIMIT_MILLIS);
+    var config =
+        DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(LIMIT_MILLIS);
     login.ifPresent(
         it -> config.ssl(true).sslSocketFactory(it.tls().getSocketFactory()).password(it.secret()));
     Jedis jedis = new Jedis(HostAndPort.from(address("redis")), config.build());

@@ -1,7 +1,7 @@
 package dev.troupe.bench.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

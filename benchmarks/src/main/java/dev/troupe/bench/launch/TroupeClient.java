@@ -1,7 +1,7 @@
 package dev.troupe.bench.launch;
 
 import dev.troupe.app.mapreduce.MapReduceConnection;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import java.io.IOException;
 
 /** Our nodes, and a client of theirs in this JVM, which is the one of the command line. */

@@ -2,8 +2,8 @@ package dev.troupe.bench.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.ClusterFile;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.bench.drive.Folders;
 import java.io.IOException;
 import java.nio.file.Files;

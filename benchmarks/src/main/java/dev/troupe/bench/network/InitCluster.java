@@ -2,8 +2,8 @@ package dev.troupe.bench.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.admin.AdminFile;
+import dev.troupe.app.login.AdminFile;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.Nodes;
 import dev.troupe.bench.launch.Polling;

@@ -15,12 +15,12 @@ public final class RequestCall extends Call {
   }
 
   @Override
-  protected void onReply(byte[] reply) {
+  public void onReply(byte[] reply) {
     request.reply(reply);
   }
 
   @Override
-  protected void onFailure(CallFailure failure) {
+  public void onFailure(CallFailure failure) {
     request.fail(failure.name());
   }
 }

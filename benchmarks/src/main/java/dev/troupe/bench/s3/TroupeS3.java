@@ -1,7 +1,7 @@
 package dev.troupe.bench.s3;
 
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.RemoteAccess;
+import dev.troupe.app.place.RemoteAccess;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.bench.launch.Nodes;
 import dev.troupe.bench.network.Deployment;
 import dev.troupe.bench.network.InitCluster;

@@ -2,13 +2,13 @@ package dev.troupe.app.aurora;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.disk.TextFiles;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.LongCalls;
 import dev.troupe.app.node.http.LongCalls.Call;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.TextFiles;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlCursor;

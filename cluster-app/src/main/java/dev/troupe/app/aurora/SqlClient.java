@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.Screen;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.client.ServiceClient;
+import dev.troupe.app.client.ServiceClient;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.aurora.AuroraNode;
 import java.io.EOFException;
 import java.io.IOException;

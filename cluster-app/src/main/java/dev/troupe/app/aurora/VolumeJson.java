@@ -2,7 +2,7 @@ package dev.troupe.app.aurora;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.aurora.volume.VolumeLoss;
 import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.aurora.volume.VolumeStatus.GroupStatus;

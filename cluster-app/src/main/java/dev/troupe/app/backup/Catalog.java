@@ -7,7 +7,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.TextTable;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,8 +4,8 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Service;
-import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.restore.RestoreRun;
+import dev.troupe.app.status.KnownCluster;
 import java.io.Closeable;
 import java.io.IOException;
 

@@ -2,8 +2,8 @@ package dev.troupe.app.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

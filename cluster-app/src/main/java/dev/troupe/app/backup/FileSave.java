@@ -6,7 +6,7 @@ import dev.troupe.app.TextTable;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.FileService.Found;
 import dev.troupe.app.backup.Pieces.Piece;
-import dev.troupe.app.ops.Disk;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.gfs.GfsException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.troupe.app.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

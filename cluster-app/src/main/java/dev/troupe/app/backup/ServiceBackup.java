@@ -1,8 +1,8 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.restore.RestoreRun;
+import dev.troupe.app.status.KnownCluster;
 import java.io.IOException;
 
 /**

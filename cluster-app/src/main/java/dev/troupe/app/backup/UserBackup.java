@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.users.UserState;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.app.users.Withdrawals;

@@ -2,7 +2,7 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.routes.CommandUser;
 import dev.troupe.app.users.Credential;
 import dev.troupe.app.users.LiveUsers;
 import dev.troupe.app.users.RestoreRules.Step;

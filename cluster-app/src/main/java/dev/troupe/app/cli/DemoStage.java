@@ -1,11 +1,11 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.LocalCluster;
-import dev.troupe.app.ops.NodeLauncher;
-import dev.troupe.app.ops.Ports;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.local.LocalCluster;
+import dev.troupe.app.local.NodeLauncher;
+import dev.troupe.app.place.Ports;
+import dev.troupe.app.process.Waits;
+import dev.troupe.app.status.ClusterFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

@@ -2,12 +2,12 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.admin.AdminFile;
-import dev.troupe.app.ops.admin.LoginFile;
-import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.login.AdminFile;
+import dev.troupe.app.login.LoginFile;
 import dev.troupe.app.options.BaseCommand;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.routes.CommandUser;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.io.PrintWriter;

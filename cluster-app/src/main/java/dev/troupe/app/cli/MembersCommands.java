@@ -1,7 +1,7 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.MembersClient;
+import dev.troupe.app.client.MembersClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

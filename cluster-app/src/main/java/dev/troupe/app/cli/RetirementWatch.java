@@ -3,7 +3,7 @@ package dev.troupe.app.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Problems;
-import dev.troupe.app.ops.StatusClient;
-import dev.troupe.app.ops.StatusTable;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.status.ClusterView;
+import dev.troupe.app.status.Problems;
+import dev.troupe.app.status.StatusClient;
+import dev.troupe.app.status.StatusTable;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

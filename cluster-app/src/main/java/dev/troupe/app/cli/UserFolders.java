@@ -5,7 +5,7 @@ import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.gfs.QuotaText;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Quota;

@@ -1,6 +1,6 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.BuildInfo;
+import dev.troupe.app.status.BuildInfo;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 

@@ -1,10 +1,10 @@
 package dev.troupe.app.craq;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.MembersClient;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.client.ServiceClient;
+import dev.troupe.app.client.MembersClient;
+import dev.troupe.app.client.ServiceClient;
+import dev.troupe.app.json.Json;
+import dev.troupe.app.place.Place;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.troupe.app.craq;
 
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.RouteGuard;
-import dev.troupe.app.ops.client.RouteSecret;
+import dev.troupe.app.routes.RouteSecret;
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.CraqNode;

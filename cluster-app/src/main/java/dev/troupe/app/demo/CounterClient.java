@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreConnection;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -5,7 +5,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.TextTable;
 import dev.troupe.app.gfs.Progress;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;

@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.frangipani.HostKeyKeeper.Ask;
 import dev.troupe.app.frangipani.HostKeyKeeper.Command;
 import dev.troupe.app.frangipani.HostKeyKeeper.Keys;
@@ -9,7 +10,6 @@ import dev.troupe.app.frangipani.HostKeyKeeper.Restored;
 import dev.troupe.app.frangipani.HostKeyKeeper.Told;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.ops.Disk;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;

@@ -3,7 +3,7 @@ package dev.troupe.app.frangipani;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniClient;

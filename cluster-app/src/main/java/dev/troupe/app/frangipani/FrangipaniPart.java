@@ -1,12 +1,12 @@
 package dev.troupe.app.frangipani;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.metrics.Meters;
-import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.node.settings.Member;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;

@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.OwnThread;
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.app.socket.SocketClient;
 import dev.troupe.frangipani.FrangipaniClient;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.TextTable;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.json.Json;
 import dev.troupe.frangipani.mount.MountPoint;
 import dev.troupe.frangipani.rescue.RescueFolder;
 import dev.troupe.frangipani.rescue.SavedLoss;

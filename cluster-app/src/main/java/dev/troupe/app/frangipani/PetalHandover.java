@@ -2,8 +2,8 @@ package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.status.ClusterView;
+import dev.troupe.app.status.NodeView;
 import dev.troupe.cluster.voters.Handover;
 import java.util.List;
 import java.util.Locale;

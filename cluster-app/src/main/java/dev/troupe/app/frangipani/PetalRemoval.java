@@ -1,8 +1,8 @@
 package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.json.Json;
+import dev.troupe.app.status.NodeView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

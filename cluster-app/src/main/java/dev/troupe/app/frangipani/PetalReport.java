@@ -1,8 +1,8 @@
 package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;

@@ -1,11 +1,11 @@
 package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.client.DataPortAccess;
+import dev.troupe.app.client.DataPortAccess;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.socket.Call;
 import dev.troupe.app.socket.SocketClient;
+import dev.troupe.app.status.KnownCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.Panel;
-import dev.troupe.app.ops.Json;
 import dev.troupe.app.preview.FileContents;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;

@@ -1,7 +1,7 @@
 package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.voters.Handover;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.socket.Call;
 import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.gfs.Gfs;

@@ -2,7 +2,7 @@ package dev.troupe.app.gfs;
 
 import dev.troupe.app.gateway.GatewayClient;
 import dev.troupe.app.gateway.GatewayClient.Reply;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkServerUsage;

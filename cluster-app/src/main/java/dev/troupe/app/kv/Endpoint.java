@@ -1,7 +1,7 @@
 package dev.troupe.app.kv;
 
-import dev.troupe.app.ops.NodeAccounts;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.routes.NodeAccounts;
 import dev.troupe.net.peer.AllowedAccounts;
 
 /**

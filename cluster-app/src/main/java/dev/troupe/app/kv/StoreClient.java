@@ -2,7 +2,7 @@ package dev.troupe.app.kv;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import dev.troupe.net.tls.ClientTls;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;

@@ -2,13 +2,13 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainDriver;
 import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFiles.InputFile;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.io.IOException;

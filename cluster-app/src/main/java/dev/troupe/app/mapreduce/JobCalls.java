@@ -2,8 +2,8 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles.InputFile;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.troupe.app.mapreduce;
 
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.storage.JobPaths;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.chain.ChainJob;

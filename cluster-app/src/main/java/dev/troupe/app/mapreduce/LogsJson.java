@@ -2,7 +2,7 @@ package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.mapreduce.TaskLog;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.task.TaskId;

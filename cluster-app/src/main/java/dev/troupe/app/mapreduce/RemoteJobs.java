@@ -5,7 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.gateway.GatewayClient;
 import dev.troupe.app.gateway.GatewayClient.Reply;
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLog;

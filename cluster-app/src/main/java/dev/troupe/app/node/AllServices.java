@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.node.services.PlayedServices;
+import dev.troupe.app.node.settings.NodeSettings;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**

@@ -7,17 +7,21 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.migration.RemovedSettings;
 import dev.troupe.app.node.masters.MasterGroup;
 import dev.troupe.app.node.masters.RemoteMasters;
 import dev.troupe.app.node.membership.MemberDirectory;
+import dev.troupe.app.node.membership.RoleVoters;
+import dev.troupe.app.node.settings.BadSetting;
 import dev.troupe.app.node.settings.HeapBudget;
 import dev.troupe.app.node.settings.KnownKeys;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.node.settings.OwnCertificate;
 import dev.troupe.app.node.settings.SettingsReader;
-import dev.troupe.app.ops.ConfigFiles;
-import dev.troupe.app.ops.local.FoundPlace;
+import dev.troupe.app.node.settings.TlsFiles;
+import dev.troupe.app.place.FoundPlace;
 import dev.troupe.app.spec.Pinning;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.journal.JournalSettings;
@@ -193,7 +197,7 @@ public final class NodeConfig {
   }
 
   /** How this node's services share its heap. */
-  static HeapBudget heap(Config config, NodeSettings settings) {
+  public static HeapBudget heap(Config config, NodeSettings settings) {
     return ServiceCatalog.heap(
         config, settings, settings.roles(), Runtime.getRuntime().maxMemory());
   }

@@ -1,8 +1,10 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.node.settings.SettingsReader;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.node.settings.TlsFiles;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;

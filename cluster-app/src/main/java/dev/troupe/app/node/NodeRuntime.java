@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.settings.ChosenPort;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.journal.DamagedJournalException;
 import dev.troupe.net.Backoff;
 import dev.troupe.raft.version.ClusterVersion;

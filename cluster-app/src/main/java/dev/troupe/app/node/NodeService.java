@@ -1,8 +1,9 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.spec.ServiceSpec;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.cluster.voters.Handover;

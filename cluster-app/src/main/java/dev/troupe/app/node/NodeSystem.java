@@ -14,6 +14,7 @@ import dev.troupe.app.node.http.NodeHttp;
 import dev.troupe.app.node.services.PlayedServices;
 import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.node.services.UserPeers;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.node.settings.SettingsReader;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.raft.version.ClusterVersion;

@@ -2,7 +2,8 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.settings.HeapBudget;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.shards.StoreNode;
@@ -69,7 +70,7 @@ public final class ServiceCatalog {
   }
 
   /** What a node with these roles lacks, as a message; nothing if it lacks nothing. */
-  static Optional<String> lacking(SortedSet<String> roles) {
+  public static Optional<String> lacking(SortedSet<String> roles) {
     return ALL.stream()
         .filter(service -> roles.contains(service.name()) && !roles.containsAll(service.needs()))
         .findFirst()

@@ -1,10 +1,10 @@
 /**
- * A node: its process, its settings, and what it gives to a service. Begin at {@code NodeProcess}
- * and {@code NodeService}.
+ * A node: its process, and what it gives to a service. Begin at {@code NodeProcess} and {@code
+ * NodeService}.
  *
  * <p>Each package below uses only those before it: {@code settings}, {@code health}, {@code store},
  * {@code membership}, {@code masters}, {@code formation}, {@code services}, {@code http}. This
- * package has both what they all use and the process that starts them.
+ * package has both the interface of a service and the process that starts them.
  *
  * <p>Beside the systems' data, a node's folder has these small files:
  *

@@ -1,13 +1,13 @@
 package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodeAccounts;
-import dev.troupe.app.ops.PortSearch;
-import dev.troupe.app.ops.admin.AdminFile;
-import dev.troupe.app.ops.admin.LoginFile;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.login.AdminFile;
+import dev.troupe.app.login.LoginFile;
+import dev.troupe.app.routes.NodeAccounts;
+import dev.troupe.app.status.ClusterFile;
+import dev.troupe.app.status.KnownCluster;
+import dev.troupe.app.status.PortSearch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

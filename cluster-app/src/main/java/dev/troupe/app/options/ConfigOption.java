@@ -1,9 +1,9 @@
 package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodeFile;
-import dev.troupe.app.ops.admin.AdminFile;
+import dev.troupe.app.login.AdminFile;
+import dev.troupe.app.status.KnownCluster;
+import dev.troupe.app.status.NodeFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

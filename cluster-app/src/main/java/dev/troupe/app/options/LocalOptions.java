@@ -2,10 +2,10 @@ package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.NodeFile;
-import dev.troupe.app.ops.RemoteAccess;
-import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.place.RemoteAccess;
+import dev.troupe.app.status.KnownCluster;
+import dev.troupe.app.status.NodeFile;
+import dev.troupe.app.status.StatusClient;
 import dev.troupe.net.LaneSettings;
 import java.nio.file.Path;
 import java.util.Optional;

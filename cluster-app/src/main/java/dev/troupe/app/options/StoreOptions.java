@@ -2,13 +2,13 @@ package dev.troupe.app.options;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.client.NodeTls;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.kv.StoreClient;
-import dev.troupe.app.ops.KnownCluster;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.client.CommandUser;
-import dev.troupe.app.ops.client.NodeTls;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.routes.CommandUser;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;

@@ -10,7 +10,7 @@ import dev.troupe.app.preview.ReaderProtocol.Order;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.mapreduce.GfsTree;
+import dev.troupe.mapreduce.storage.GfsTree;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import java.net.URLEncoder;

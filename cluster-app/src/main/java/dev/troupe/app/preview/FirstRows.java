@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.troupe.app.TextTable;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.ParameterCheck;
+import dev.troupe.mapreduce.task.check.ParameterCheck;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.logged.LogSource;

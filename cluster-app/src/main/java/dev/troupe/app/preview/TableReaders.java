@@ -6,7 +6,7 @@ import dev.troupe.app.preview.ReaderProtocol.Order;
 import dev.troupe.app.preview.ReaderProtocol.Request;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.mapreduce.GfsTree;
+import dev.troupe.mapreduce.storage.GfsTree;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.net.Daemons;

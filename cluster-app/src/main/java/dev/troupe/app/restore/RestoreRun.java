@@ -2,9 +2,9 @@ package dev.troupe.app.restore;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.RestoreMark;
-import dev.troupe.app.ops.RestoreMark.Source;
-import dev.troupe.app.ops.RestoreMark.Stage;
+import dev.troupe.app.place.RestoreMark;
+import dev.troupe.app.place.RestoreMark.Source;
+import dev.troupe.app.place.RestoreMark.Stage;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

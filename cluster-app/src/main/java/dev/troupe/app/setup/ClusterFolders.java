@@ -2,8 +2,8 @@ package dev.troupe.app.setup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.admin.AdminFile;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.login.AdminFile;
 import dev.troupe.app.users.Credential;
 import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;

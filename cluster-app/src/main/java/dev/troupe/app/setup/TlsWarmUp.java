@@ -1,7 +1,7 @@
 package dev.troupe.app.setup;
 
-import dev.troupe.app.ops.Waits;
-import dev.troupe.gfs.DataId;
+import dev.troupe.app.process.Waits;
+import dev.troupe.gfs.protocol.DataId;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.tls.ClientTls;

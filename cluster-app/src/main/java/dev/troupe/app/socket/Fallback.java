@@ -2,8 +2,8 @@ package dev.troupe.app.socket;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.RestoreMark;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.place.RestoreMark;
+import dev.troupe.app.process.Waits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

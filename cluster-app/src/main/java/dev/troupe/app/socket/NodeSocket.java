@@ -1,6 +1,6 @@
 package dev.troupe.app.socket;
 
-import dev.troupe.app.ops.Disk;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.child.ClassPath;

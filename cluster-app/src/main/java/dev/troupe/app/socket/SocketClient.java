@@ -1,7 +1,7 @@
 package dev.troupe.app.socket;
 
 import dev.troupe.app.OwnThread;
-import dev.troupe.app.ops.JsonTrees;
+import dev.troupe.app.json.JsonTrees;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.troupe.app.table;
 
-import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
+import dev.troupe.app.status.KnownCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,7 +1,7 @@
 package dev.troupe.app.users;
 
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.routes.CommandUser;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
 import java.io.IOException;

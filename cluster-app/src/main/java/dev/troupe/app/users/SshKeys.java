@@ -1,7 +1,7 @@
 package dev.troupe.app.users;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.TextFiles;
+import dev.troupe.app.disk.TextFiles;
 import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.nio.file.Path;

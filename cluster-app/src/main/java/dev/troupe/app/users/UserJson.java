@@ -2,7 +2,7 @@ package dev.troupe.app.users;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 
 /** The JSON of users in requests, backups and seed files. */
 final class UserJson {

@@ -1,11 +1,11 @@
 package dev.troupe.app.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.LongCalls;
 import dev.troupe.app.node.http.LongCalls.Call;
-import dev.troupe.app.ops.Json;
 import dev.troupe.cluster.Directory;
 import dev.troupe.net.users.Login;
 import dev.troupe.vmft.GuestLog;

@@ -2,7 +2,7 @@ package dev.troupe.app.vm;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.vmft.GuestStatus;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.troupe.app.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.TextTable;
-import dev.troupe.app.node.Member;
+import dev.troupe.app.node.settings.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.troupe.app.vm;
 
+import dev.troupe.app.local.NodeStopper;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.NodeStopper;
-import dev.troupe.app.ops.Waits;
+import dev.troupe.app.process.Waits;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.vmft.GuestStatus;
 import dev.troupe.vmft.VmNode;

@@ -2,7 +2,7 @@ package dev.troupe.app.zk;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.zookeeper.Backup;
+import dev.troupe.zookeeper.backup.Backup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

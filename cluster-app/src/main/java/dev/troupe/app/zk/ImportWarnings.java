@@ -3,9 +3,9 @@ package dev.troupe.app.zk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.zookeeper.Acl;
-import dev.troupe.zookeeper.Id;
-import dev.troupe.zookeeper.Reply;
+import dev.troupe.zookeeper.protocol.Acl;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.protocol.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.troupe.app.zookeeper;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.HttpLogins;
-import dev.troupe.app.ops.Json;
 import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.admin.AdminCommand;

@@ -3,9 +3,9 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.port.Authorization;
-import dev.troupe.zookeeper.AclRules;
-import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import dev.troupe.zookeeper.protocol.Id;
+import dev.troupe.zookeeper.tree.AclRules;
 import java.security.MessageDigest;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;

@@ -3,7 +3,7 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.zookeeper.ZnodeView;
+import dev.troupe.zookeeper.tree.ZnodeView;
 import java.net.URLEncoder;
 import java.util.Locale;
 

@@ -3,15 +3,15 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.HttpLogins;
-import dev.troupe.app.ops.Json;
 import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
-import dev.troupe.zookeeper.Stat;
-import dev.troupe.zookeeper.ZnodeView;
 import dev.troupe.zookeeper.ZooKeeperMember;
+import dev.troupe.zookeeper.protocol.Stat;
+import dev.troupe.zookeeper.tree.ZnodeView;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.time.Instant;

@@ -1,19 +1,19 @@
 package dev.troupe.app.zookeeper;
 
-import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
-import dev.troupe.app.node.RoleGroup;
-import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.node.membership.RoleGroup;
+import dev.troupe.app.node.membership.RoleVoters;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
+import dev.troupe.zookeeper.server.ServerReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.MainInThisJvm;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.kv.cli.KvCommand;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.app.options.StoreOptions;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
+import dev.troupe.app.status.ClusterFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.json.Json;
+import dev.troupe.app.place.Ports;
+import dev.troupe.app.status.ClusterFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package dev.troupe.app.cli;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

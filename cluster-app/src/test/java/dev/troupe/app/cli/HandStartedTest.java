@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.MainInThisJvm;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.PidFile;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
+import dev.troupe.app.process.PidFile;
+import dev.troupe.app.status.ClusterFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,8 +3,8 @@ package dev.troupe.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.MainInThisJvm;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

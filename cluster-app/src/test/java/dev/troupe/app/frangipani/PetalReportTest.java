@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.NodeView;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.status.ClusterView;
+import dev.troupe.app.status.NodeView;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.frangipani.petal.Partition;
 import dev.troupe.frangipani.petal.PetalMap;

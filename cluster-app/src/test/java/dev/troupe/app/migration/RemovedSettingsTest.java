@@ -3,8 +3,8 @@ package dev.troupe.app.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.app.node.BadSetting;
 import dev.troupe.app.node.NodeConfig;
+import dev.troupe.app.node.settings.BadSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

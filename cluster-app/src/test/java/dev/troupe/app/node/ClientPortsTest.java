@@ -10,7 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.RealClients.Client;
 import dev.troupe.app.node.settings.KnownKeys;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.app.zk.ZkClients;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlSession;

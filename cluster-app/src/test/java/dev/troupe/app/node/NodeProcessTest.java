@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.local.NodeConfigWriter;
 import dev.troupe.app.node.services.PlayedServices;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.NodeConfigWriter;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
+import dev.troupe.app.status.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

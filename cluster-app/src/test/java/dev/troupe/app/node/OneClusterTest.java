@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.node.services.PlayedServices;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.HashSet;

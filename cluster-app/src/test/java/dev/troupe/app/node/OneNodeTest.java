@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.raft.kv.BackupFile;
 import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;

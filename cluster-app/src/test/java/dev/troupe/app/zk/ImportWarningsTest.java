@@ -2,7 +2,7 @@ package dev.troupe.app.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.zookeeper.Acl;
+import dev.troupe.zookeeper.protocol.Acl;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

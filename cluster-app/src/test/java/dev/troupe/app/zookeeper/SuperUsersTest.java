@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import dev.troupe.zookeeper.tree.AclRules;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -25,14 +25,14 @@ public class DamagedJournalException extends JournalException {
     this(file, offset, what, null);
   }
 
-  DamagedJournalException(Path file, long offset, String what, Throwable cause) {
+  public DamagedJournalException(Path file, long offset, String what, Throwable cause) {
     super("damaged: " + file + (offset < 0 ? "" : " at offset " + offset) + ": " + what, cause);
     this.file = file;
     this.offset = offset;
     this.what = what;
   }
 
-  DamagedJournalException withAdvice(String advice) {
+  public DamagedJournalException withAdvice(String advice) {
     return new DamagedJournalException(file, offset, what + ". " + advice, getCause());
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.journal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * One atomic write is larger than a write-ahead segment can hold ({@code
  * troupe.journal.segment-bytes}). Pekko reports it to the actor as rejected; nothing was stored.
@@ -9,11 +11,13 @@ package dev.troupe.journal;
 public final class EventTooLargeException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  EventTooLargeException(String message) {
+  @InternalApi
+  public EventTooLargeException(String message) {
     super(message);
   }
 
-  EventTooLargeException(long bytes, long most, String setting) {
+  @InternalApi
+  public EventTooLargeException(long bytes, long most, String setting) {
     super(
         "an atomic write of " + bytes + " bytes or more; the most is " + most + ", by " + setting);
   }

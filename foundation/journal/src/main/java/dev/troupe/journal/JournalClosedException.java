@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class JournalClosedException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalClosedException(String message) {
+  public JournalClosedException(String message) {
     super(message);
   }
 }

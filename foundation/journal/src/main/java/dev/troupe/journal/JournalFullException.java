@@ -1,5 +1,7 @@
 package dev.troupe.journal;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * The disk has no room for this write. Nothing else is wrong: deletes still work, and writes are
  * taken again, without a restart, as soon as there is room.
@@ -7,7 +9,8 @@ package dev.troupe.journal;
 public final class JournalFullException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalFullException(String message, Throwable cause) {
+  @InternalApi
+  public JournalFullException(String message, Throwable cause) {
     super(message, cause);
   }
 }

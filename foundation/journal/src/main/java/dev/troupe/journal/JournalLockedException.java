@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class JournalLockedException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalLockedException(String message) {
+  public JournalLockedException(String message) {
     super(message);
   }
 }

@@ -10,7 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class JournalOverloadedException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalOverloadedException(String message) {
+  public JournalOverloadedException(String message) {
     super(message);
   }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The store's settings: {@code troupe.journal} in {@code reference.conf}, where each is explained.
@@ -81,15 +82,18 @@ public record JournalSettings(
     return value.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : value;
   }
 
-  Path writeAheadFolder() {
+  @InternalApi
+  public Path writeAheadFolder() {
     return dir.resolve("wal");
   }
 
-  Path tablesFolder() {
+  @InternalApi
+  public Path tablesFolder() {
     return dir.resolve("tables");
   }
 
-  Path snapshotsFolder() {
+  @InternalApi
+  public Path snapshotsFolder() {
     return dir.resolve("snapshots");
   }
 }

@@ -11,11 +11,11 @@ import org.apache.pekko.annotation.InternalApi;
 public final class JournalUnavailableException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  JournalUnavailableException(String message) {
+  public JournalUnavailableException(String message) {
     super(message);
   }
 
-  JournalUnavailableException(String message, Throwable cause) {
+  public JournalUnavailableException(String message, Throwable cause) {
     super(message, cause);
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.plugin.QueriedJournal;
+import dev.troupe.journal.plugin.StreamReadJournalProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** The read journal plugin {@code troupe.read-journal}: queries of the application's journal. */

@@ -11,9 +11,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The operating system's files. */
-enum RealDisk implements Disk {
+@InternalApi
+public enum RealDisk implements Disk {
   INSTANCE;
 
   @Override
@@ -52,7 +54,7 @@ enum RealDisk implements Disk {
     }
   }
 
-  static boolean isOnWindows(Path path) {
+  public static boolean isOnWindows(Path path) {
     return path.getFileSystem().getSeparator().equals("\\");
   }
 

@@ -1,7 +1,10 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.query.Queries;
+import dev.troupe.journal.query.Stages;
 import java.time.Instant;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.scaladsl.CurrentEventsByPersistenceIdQuery;
@@ -35,7 +38,8 @@ public final class ScalaReadJournal
         LoadEventQuery {
   private final Queries queries;
 
-  ScalaReadJournal(Queries queries) {
+  @InternalApi
+  public ScalaReadJournal(Queries queries) {
     this.queries = queries;
   }
 

@@ -13,7 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class SequenceConflictException extends JournalException {
   private static final long serialVersionUID = 1L;
 
-  SequenceConflictException(String message) {
+  public SequenceConflictException(String message) {
     super(message);
   }
 }

@@ -1,6 +1,13 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.disk.NoRoom;
+import dev.troupe.journal.plugin.KeyedSequencer;
+import dev.troupe.journal.plugin.Replays;
+import dev.troupe.journal.query.Stages;
+import dev.troupe.journal.snapshot.Snapshot;
+import dev.troupe.journal.snapshot.SnapshotFolder;
+import dev.troupe.journal.stream.EventCodec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

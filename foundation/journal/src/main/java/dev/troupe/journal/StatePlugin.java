@@ -1,6 +1,8 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.plugin.FolderStates;
+import dev.troupe.journal.plugin.StateStoreProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** The plugin {@code troupe.state-store}: durable states in the node's data folder. */

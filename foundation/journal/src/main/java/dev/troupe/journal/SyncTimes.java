@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How long the writer has taken to make groups of requests durable, each with one sync.
@@ -11,9 +12,11 @@ public record SyncTimes(long count, Duration total, Duration longest, long slow)
   /** A leader whose disk stalls for so long has clients that notice. */
   public static final Duration SLOW = Duration.ofSeconds(1);
 
-  static final SyncTimes NONE = new SyncTimes(0, Duration.ZERO, Duration.ZERO, 0);
+  @InternalApi
+  public static final SyncTimes NONE = new SyncTimes(0, Duration.ZERO, Duration.ZERO, 0);
 
-  SyncTimes plus(Duration one) {
+  @InternalApi
+  public SyncTimes plus(Duration one) {
     return new SyncTimes(
         count + 1,
         total.plus(one),

@@ -1,6 +1,10 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.plugin.PersistenceInternals;
+import dev.troupe.journal.snapshot.SnapshotFolder;
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.store.NeededSnapshots;
 import java.nio.file.Files;
 import java.util.Optional;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -101,11 +105,13 @@ public final class TroupeJournal implements Extension {
     store.abandon();
   }
 
-  EventStore store() {
+  @InternalApi
+  public EventStore store() {
     return store;
   }
 
-  NeededSnapshots neededSnapshots() {
+  @InternalApi
+  public NeededSnapshots neededSnapshots() {
     return neededSnapshots;
   }
 

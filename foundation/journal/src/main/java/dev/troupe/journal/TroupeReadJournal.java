@@ -1,10 +1,13 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.query.Queries;
+import dev.troupe.journal.stream.StreamReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -54,11 +57,13 @@ public final class TroupeReadJournal
 
   private final Queries queries;
 
-  TroupeReadJournal(Queries queries) {
+  @InternalApi
+  public TroupeReadJournal(Queries queries) {
     this.queries = queries;
   }
 
-  StreamReader reader() {
+  @InternalApi
+  public StreamReader reader() {
     return queries.reader();
   }
 

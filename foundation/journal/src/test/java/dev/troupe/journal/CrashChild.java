@@ -1,5 +1,8 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

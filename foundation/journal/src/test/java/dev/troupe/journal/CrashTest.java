@@ -2,6 +2,8 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.StoredEvent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -42,7 +42,7 @@ public final class Diary {
         });
   }
 
-  CompletableFuture<Object> beginSnapshot() {
+  public CompletableFuture<Object> beginSnapshot() {
     return order(diary -> diary.saveSnapshot(new ArrayList<>(diary.state)));
   }
 

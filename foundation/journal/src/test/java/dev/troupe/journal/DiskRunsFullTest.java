@@ -2,6 +2,8 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.StoredEvent;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,8 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.journal.store.SpaceTest;
+import dev.troupe.journal.stream.Streams;
 import dev.troupe.testing.Await;
 import java.nio.file.Path;
 import java.util.Map;

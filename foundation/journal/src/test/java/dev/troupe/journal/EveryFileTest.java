@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.journal.store.EventStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -3,6 +3,11 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.troupe.journal.snapshot.Snapshot;
+import dev.troupe.journal.snapshot.SnapshotFolder;
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

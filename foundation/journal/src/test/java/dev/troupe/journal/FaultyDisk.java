@@ -1,5 +1,7 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.wal.Frame;
+import dev.troupe.journal.wal.SegmentHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -9,20 +11,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The real disk, which fails when told to. */
-final class FaultyDisk implements Disk {
+public final class FaultyDisk implements Disk {
   private final Disk real = Disk.real();
 
   /** How many of the next syncs of a write-ahead file fail. */
-  final AtomicInteger failingSyncs = new AtomicInteger();
+  public final AtomicInteger failingSyncs = new AtomicInteger();
 
   /** How many of the next writes to a write-ahead file stop half way. */
-  final AtomicInteger failingWrites = new AtomicInteger();
+  public final AtomicInteger failingWrites = new AtomicInteger();
 
   /** How many of the next reads fail. */
-  final AtomicInteger failingReads = new AtomicInteger();
+  public final AtomicInteger failingReads = new AtomicInteger();
 
   /** How many files can be deleted before the next one cannot; negative for all. */
-  final AtomicInteger deletesLeft = new AtomicInteger(-1);
+  public final AtomicInteger deletesLeft = new AtomicInteger(-1);
 
   /** Whether files that are deleted are there all the same. */
   volatile boolean keeps;
@@ -31,10 +33,10 @@ final class FaultyDisk implements Disk {
   volatile boolean full;
 
   /** What {@link #usableBytes} says; negative for the truth. */
-  volatile long usable = -1;
+  public volatile long usable = -1;
 
   /** Holds up each sync of a write-ahead file while set. */
-  volatile CountDownLatch holdSyncs;
+  public volatile CountDownLatch holdSyncs;
 
   /** By how many bytes files may still grow; {@link #usableBytes} knows nothing of it. */
   final AtomicLong quota = new AtomicLong(Long.MAX_VALUE / 2);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Whole folders, as tests copy and compare them. */
-final class Folders {
+public final class Folders {
   private Folders() {}
 
   /** All below the folder, relative to it, parents first. */
@@ -20,7 +20,7 @@ final class Folders {
     }
   }
 
-  static Map<Path, ByteBuffer> content(Path folder) throws IOException {
+  public static Map<Path, ByteBuffer> content(Path folder) throws IOException {
     Map<Path, ByteBuffer> content = new TreeMap<>();
     for (Path name : Files.exists(folder) ? names(folder) : List.<Path>of()) {
       Path file = folder.resolve(name);

@@ -2,6 +2,8 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.journal.rocks.NativeLibrary;
+import dev.troupe.journal.wal.Recovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

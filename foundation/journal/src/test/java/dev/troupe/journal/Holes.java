@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Random;
 
 /** Gives real files the holes of a power failure. */
-final class Holes {
+public final class Holes {
   private Holes() {}
 
   /** Zeroes at least one of the sectors or pages of a range, and returns the file's bytes. */
-  static byte[] punch(Path file, long from, long to, Random random) throws IOException {
+  public static byte[] punch(Path file, long from, long to, Random random) throws IOException {
     byte[] whole = Files.readAllBytes(file);
     byte[] bytes = whole.clone();
     int unit = random.nextBoolean() ? 512 : 4096;
@@ -26,7 +26,7 @@ final class Holes {
     return bytes;
   }
 
-  static List<Path> setAside(Path folder) throws IOException {
+  public static List<Path> setAside(Path folder) throws IOException {
     return Disk.real().list(folder).stream()
         .filter(it -> it.toString().endsWith(".damaged"))
         .toList();

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.disk.NoRoom;
+import dev.troupe.journal.rocks.TablesFailure;
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.Operation;
 import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

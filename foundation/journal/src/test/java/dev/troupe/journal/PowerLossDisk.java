@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
  * A disk whose power can fail: what was written to a file reaches it only with a sync. When the
  * power fails, of what was not synced some sectors are on the disk and others are not, as drawn.
  */
-final class PowerLossDisk implements Disk {
+public final class PowerLossDisk implements Disk {
   private static final int SECTOR = 512;
 
   private final Disk real = Disk.real();
@@ -20,19 +20,19 @@ final class PowerLossDisk implements Disk {
   private final List<Cached> open = new ArrayList<>();
   private boolean off;
   private boolean failsInNextSync;
-  final CountDownLatch failed = new CountDownLatch(1);
+  public final CountDownLatch failed = new CountDownLatch(1);
 
-  PowerLossDisk(long seed) {
+  public PowerLossDisk(long seed) {
     random = new Random(seed);
   }
 
   /** Then a write is sure to be under way. */
-  synchronized void failInNextSync() {
+  public synchronized void failInNextSync() {
     failsInNextSync = true;
   }
 
   /** From now on nothing works; some unsynced sectors have made it. */
-  synchronized void fail() throws IOException {
+  public synchronized void fail() throws IOException {
     off = true;
     for (Cached file : open) {
       file.keepSome();

@@ -3,6 +3,10 @@ package dev.troupe.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
+import dev.troupe.journal.stream.Streams;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

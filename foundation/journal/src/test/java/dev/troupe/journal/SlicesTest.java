@@ -2,6 +2,11 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.journal.query.QueriesTest;
+import dev.troupe.journal.rocks.Tables;
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.SliceIndex;
+import dev.troupe.journal.stream.Streams;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.journal.rocks.NativeLibrary;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
  * A real small disk: a tmpfs, which takes root on Linux. Elsewhere the test that asks for one is
  * skipped, but for CI, where it fails.
  */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private final Path path;
 
   private SmallDisk(Path path) {
@@ -21,7 +22,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Mounts one of some MiB in a folder of a test's own. */
-  static SmallDisk mount(Path dir, int mebibytes) throws Exception {
+  public static SmallDisk mount(Path dir, int mebibytes) throws Exception {
     return mount(dir, "size=" + mebibytes + "m");
   }
 
@@ -39,7 +40,7 @@ final class SmallDisk implements AutoCloseable {
     return new SmallDisk(path);
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
@@ -48,12 +49,12 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** Another program takes all that is free. */
-  void occupyTheRest() {
+  public void occupyTheRest() {
     occupyAllBut(0);
   }
 
   /** Another program takes what is free, but for some bytes. */
-  void occupyAllBut(long left) {
+  public void occupyAllBut(long left) {
     byte[] chunk = new byte[4096];
     try (OutputStream out =
         Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -67,7 +68,7 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /** The other program gives it back. */
-  void free() throws IOException {
+  public void free() throws IOException {
     Files.delete(filler());
   }
 

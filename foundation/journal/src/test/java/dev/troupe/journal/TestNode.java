@@ -8,18 +8,18 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 
 /** An ActorSystem on a small journal. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
   private static final String SMALL =
       "pekko.loglevel = OFF, troupe.journal { segment-bytes = 256 KiB, group-bytes = 128 KiB }\n";
 
-  final ActorSystem system;
+  public final ActorSystem system;
 
-  TestNode(Path dir) {
+  public TestNode(Path dir) {
     this(dir, Disk.real(), "");
   }
 
   /** Throws what the journal says if it refuses the folder. */
-  TestNode(Path dir, Disk disk, String settings) {
+  public TestNode(Path dir, Disk disk, String settings) {
     Config config =
         ConfigFactory.parseString(SMALL + settings).withFallback(TestStores.config(dir));
     system =
@@ -33,11 +33,11 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  Diary diary(String id) {
+  public Diary diary(String id) {
     return new Diary(system, id);
   }
 
-  void crash() {
+  public void crash() {
     TroupeJournal.get(system).abandon();
   }
 

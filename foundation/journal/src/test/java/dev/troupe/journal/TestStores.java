@@ -2,6 +2,9 @@ package dev.troupe.journal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.store.EventStore;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Small stores, and short words for what tests do with them. */
-final class TestStores {
+public final class TestStores {
   static final long SECONDS = 30;
 
   private TestStores() {}
 
   /** For an ActorSystem whose journal and snapshots are in {@code dir}. */
-  static Config config(Path dir) {
+  public static Config config(Path dir) {
     return ConfigFactory.parseMap(
             Map.ofEntries(
                 Map.entry("troupe.journal.dir", dir.toString()),
@@ -37,7 +40,7 @@ final class TestStores {
         .withFallback(ConfigFactory.load());
   }
 
-  static JournalSettings settings(Path dir) {
+  public static JournalSettings settings(Path dir) {
     return settings(dir, 256 << 10);
   }
 
@@ -55,15 +58,15 @@ final class TestStores {
         Duration.ofMillis(200));
   }
 
-  static EventStore open(Path dir) {
+  public static EventStore open(Path dir) {
     return EventStore.open(settings(dir), Disk.real());
   }
 
-  static Operation.Write event(String id, long sequence, String payload) {
+  public static Operation.Write event(String id, long sequence, String payload) {
     return events(id, sequence, payload);
   }
 
-  static Operation.Write events(String id, long first, String... payloads) {
+  public static Operation.Write events(String id, long first, String... payloads) {
     List<EventBytes> bytes = new ArrayList<>();
     for (String payload : payloads) {
       bytes.add(EventBytes.of(payload.getBytes(StandardCharsets.UTF_8)));
@@ -71,17 +74,17 @@ final class TestStores {
     return Operation.Write.of(id, first, bytes);
   }
 
-  static void write(EventStore store, String id, long first, String... payloads) {
+  public static void write(EventStore store, String id, long first, String... payloads) {
     await(store.write(List.of(events(id, first, payloads))));
   }
 
-  static List<String> read(EventStore store, String id) {
+  public static List<String> read(EventStore store, String id) {
     return store.read(id, 1, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
         .map(e -> e.sequence() + "=" + new String(e.bytes(), StandardCharsets.UTF_8))
         .toList();
   }
 
-  static <T> T await(CompletableFuture<T> future) {
+  public static <T> T await(CompletableFuture<T> future) {
     try {
       return future.get(SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

@@ -1,5 +1,10 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
+import dev.troupe.journal.wal.Recovery;
+import dev.troupe.journal.wal.SegmentReader;
+import dev.troupe.journal.wal.WriteAhead;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

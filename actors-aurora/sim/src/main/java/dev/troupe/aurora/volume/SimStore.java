@@ -1,5 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import dev.troupe.aurora.volume.storage.PageStore;
+import dev.troupe.aurora.volume.storage.Store;
 import dev.troupe.testkit.sim.SimFiles;
 import dev.troupe.testkit.sim.SimNodeContext;
 import java.io.IOException;

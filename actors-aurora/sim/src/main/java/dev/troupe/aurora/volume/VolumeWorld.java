@@ -6,6 +6,8 @@ import dev.troupe.aurora.volume.Volume.State;
 import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.aurora.volume.VolumeStatus.GroupStatus;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentStatus;
+import dev.troupe.aurora.volume.manager.Manager;
+import dev.troupe.aurora.volume.storage.Store;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.FilteredNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;

@@ -2,7 +2,8 @@ package dev.troupe.aurora.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.aurora.volume.PageStore.Checkpoint;
+import dev.troupe.aurora.volume.storage.HotLog;
+import dev.troupe.aurora.volume.storage.PageStore.Checkpoint;
 import org.junit.jupiter.api.Test;
 
 class HotLogTest {

@@ -1,8 +1,8 @@
 package dev.troupe.frangipani.cluster;
 
-import dev.troupe.frangipani.petal.BlockStore;
 import dev.troupe.frangipani.petal.KeyRange;
 import dev.troupe.frangipani.petal.Version;
+import dev.troupe.frangipani.petal.store.BlockStore;
 import dev.troupe.journal.budget.DiskAccount;
 import java.io.IOException;
 import java.util.Collection;

@@ -4,7 +4,7 @@ import static dev.troupe.frangipani.mount.Request.has;
 
 import dev.troupe.frangipani.Attributes;
 import dev.troupe.frangipani.OpenFile;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

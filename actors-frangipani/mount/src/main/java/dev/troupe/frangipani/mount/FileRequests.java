@@ -6,7 +6,7 @@ import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.OpenFlag;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Map;

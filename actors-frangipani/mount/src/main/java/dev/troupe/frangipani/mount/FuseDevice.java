@@ -1,7 +1,7 @@
 package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.Errno;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,8 +3,8 @@ package dev.troupe.frangipani.mount;
 import static dev.troupe.frangipani.mount.Request.has;
 
 import dev.troupe.frangipani.Errno;
-import dev.troupe.frangipani.HoleCalls;
 import dev.troupe.frangipani.OpenFile;
+import dev.troupe.frangipani.vfs.HoleCalls;
 import java.nio.ByteBuffer;
 
 /** Serves {@code fallocate}, and {@code lseek} to data or to a hole. */

@@ -1,9 +1,9 @@
 package dev.troupe.frangipani.mount;
 
-import dev.troupe.frangipani.ByteLock;
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.OpenFile;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.ByteLock;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.ByteBuffer;
 import java.util.List;
 

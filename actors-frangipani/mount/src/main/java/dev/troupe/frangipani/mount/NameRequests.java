@@ -3,7 +3,7 @@ package dev.troupe.frangipani.mount;
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.NameBytes;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.troupe.frangipani.mount;
 
-import dev.troupe.frangipani.Kernel;
-import dev.troupe.frangipani.VfsCall;
+import dev.troupe.frangipani.workstation.Kernel;
+import dev.troupe.frangipani.workstation.VfsCall;
 import dev.troupe.net.Daemons;
 import java.nio.ByteBuffer;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.troupe.frangipani.mount;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.troupe.frangipani.VfsCall;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.troupe.frangipani.mount;
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
-import dev.troupe.frangipani.VfsCall;
+import dev.troupe.frangipani.workstation.VfsCall;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

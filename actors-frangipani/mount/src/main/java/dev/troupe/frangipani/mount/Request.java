@@ -4,7 +4,7 @@ import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.NameBytes;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 

@@ -2,9 +2,9 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.FrangipaniClient;
-import dev.troupe.frangipani.HoleCalls;
-import dev.troupe.frangipani.Vfs;
-import dev.troupe.frangipani.XattrCalls;
+import dev.troupe.frangipani.vfs.HoleCalls;
+import dev.troupe.frangipani.vfs.Vfs;
+import dev.troupe.frangipani.vfs.XattrCalls;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

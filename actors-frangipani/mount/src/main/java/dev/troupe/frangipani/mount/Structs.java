@@ -2,9 +2,9 @@ package dev.troupe.frangipani.mount;
 
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.NameBytes;
-import dev.troupe.frangipani.Vfs;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.Usage;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoField;

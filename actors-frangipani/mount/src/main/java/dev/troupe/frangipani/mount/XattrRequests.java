@@ -4,7 +4,7 @@ import static dev.troupe.frangipani.mount.Request.has;
 
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.NameBytes;
-import dev.troupe.frangipani.XattrCalls;
+import dev.troupe.frangipani.vfs.XattrCalls;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.FrangipaniClient;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.Errno;
 import dev.troupe.frangipani.TestVolume;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.Fsck;
 import dev.troupe.frangipani.TestVolume;
-import dev.troupe.frangipani.Vfs;
+import dev.troupe.frangipani.vfs.Vfs;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.NodeWorld;

@@ -1,5 +1,8 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.frangipani.petal.store.FolderRules;
+import dev.troupe.frangipani.petal.store.Header;
+import dev.troupe.frangipani.petal.store.Label;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 

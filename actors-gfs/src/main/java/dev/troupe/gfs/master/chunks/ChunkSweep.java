@@ -3,7 +3,7 @@ package dev.troupe.gfs.master.chunks;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkTable;
 import dev.troupe.gfs.master.metadata.Metadata;
-import dev.troupe.gfs.master.metadata.TableSweep;
+import dev.troupe.gfs.master.metadata.table.TableSweep;
 import java.util.List;
 
 /** Goes through all chunks a part at a time, again and again. */

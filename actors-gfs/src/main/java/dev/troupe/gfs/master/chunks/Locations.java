@@ -1,11 +1,11 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package dev.troupe.gfs.master.chunks;
 
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
-import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,17 +1,17 @@
 package dev.troupe.gfs.master.chunks;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.protocol.PackMessage;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.ReplicaReport;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

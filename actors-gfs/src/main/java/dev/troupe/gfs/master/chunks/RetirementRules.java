@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.OperatorMessage.EndRetirement;
 import dev.troupe.gfs.protocol.OperatorMessage.Retire;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.ChunkHolders;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.OperatorMessage.AskRetirement;
 import java.time.Duration;

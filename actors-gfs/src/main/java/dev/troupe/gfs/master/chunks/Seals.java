@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.chunks;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
@@ -10,6 +9,7 @@ import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.SnapshotRules;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.chunks;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.CreateReplica;
 import dev.troupe.gfs.GfsMessage.CutReplica;
@@ -18,6 +17,7 @@ import dev.troupe.gfs.master.chunks.NewVersion.Step;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.FileEntry;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;

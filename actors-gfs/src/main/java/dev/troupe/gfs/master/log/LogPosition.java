@@ -1,7 +1,7 @@
 package dev.troupe.gfs.master.log;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.metadata.Metadata;
+import dev.troupe.gfs.protocol.GfsEvent;
 
 /**
  * The master's state after a durable event of its operation log.

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.log;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.migration.WholeCheckpoint;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
@@ -9,6 +8,7 @@ import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.objects.ListQuery;
 import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.protocol.OperatorMessage;
 import dev.troupe.gfs.protocol.PackMessage;

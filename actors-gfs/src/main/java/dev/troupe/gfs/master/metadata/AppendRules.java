@@ -2,13 +2,13 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.DropDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Reopen;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.util.List;
 import java.util.Locale;

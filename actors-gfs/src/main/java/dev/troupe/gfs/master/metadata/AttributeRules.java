@@ -2,13 +2,13 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
 import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.util.Objects;
 import java.util.Optional;

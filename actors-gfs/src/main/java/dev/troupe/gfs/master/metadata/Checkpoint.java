@@ -1,6 +1,8 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;

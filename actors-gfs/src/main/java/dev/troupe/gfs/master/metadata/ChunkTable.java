@@ -4,6 +4,9 @@ import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
+import dev.troupe.gfs.master.metadata.table.NumberedTable;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,8 +48,8 @@ public final class ChunkTable {
       if (need(LIVE, file) <= max) {
         continue; // Its life would take a walk through the folders above it.
       }
-      int incarnation = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : LIVE;
-      int need = need(incarnation, file);
+      int liveness = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : LIVE;
+      int need = need(liveness, file);
       if (need > max) {
         neediest = sharer;
         max = need;
@@ -55,8 +58,8 @@ public final class ChunkTable {
     return neediest;
   }
 
-  private static int need(int incarnation, FileEntry file) {
-    return incarnation * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
+  private static int need(int liveness, FileEntry file) {
+    return liveness * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
   }
 
   /** Null if there is no such chunk. Looks up no sharer, so its file and index mean nothing. */

@@ -1,8 +1,8 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 
 /**

@@ -2,7 +2,6 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.DeletedFile;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.DeletedListing;
@@ -17,6 +16,8 @@ import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.common.NamespacePathRules;
 import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;

@@ -1,11 +1,11 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.objects.FileVersion;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import dev.troupe.gfs.objects.ObjectProblem;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.gfs.protocol.ObjectMessage.PutObject;
 import dev.troupe.gfs.rights.UserRights;

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.CreateRecords;
 import dev.troupe.gfs.GfsMessage.OpenDraft;
@@ -11,6 +10,7 @@ import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;

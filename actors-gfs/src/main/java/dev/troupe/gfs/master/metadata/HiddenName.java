@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import java.util.HexFormat;
 
 /**

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
@@ -11,6 +10,7 @@ import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.gfs.merge.FolderVersion;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,10 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
+import dev.troupe.gfs.master.metadata.table.NumberedTable;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

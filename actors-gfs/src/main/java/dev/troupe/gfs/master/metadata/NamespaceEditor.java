@@ -9,6 +9,7 @@ import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import dev.troupe.gfs.objects.ObjectMetadata;
 import java.util.function.UnaryOperator;
 

@@ -1,11 +1,11 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.Optional;
 
 /** Decides on requests that make folders, or rename or remove a path (§4.1). */

@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.master.metadata.Namespace.Child;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Iterator;

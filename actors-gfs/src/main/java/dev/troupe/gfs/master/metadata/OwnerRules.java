@@ -2,11 +2,11 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
-import dev.troupe.gfs.GfsEvent.AttributesSet;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.Requester;
 import dev.troupe.gfs.protocol.AttributeMessage.SetAttributes;
+import dev.troupe.gfs.protocol.GfsEvent;
+import dev.troupe.gfs.protocol.GfsEvent.AttributesSet;
 import dev.troupe.gfs.rights.ModeRules;
 import java.util.ArrayList;
 import java.util.List;

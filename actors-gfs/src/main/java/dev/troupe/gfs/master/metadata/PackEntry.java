@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 
 /**
  * The use of a pack's chunk. The pack is also a file without a path, which owns that chunk.

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.common.FileRow;
 import dev.troupe.gfs.common.PackRange;
+import dev.troupe.gfs.protocol.GfsEvent;
 
 /** Applies the events by which small files enter and leave packs. */
 final class PackEvents {

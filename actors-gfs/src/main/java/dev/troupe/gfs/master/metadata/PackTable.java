@@ -4,6 +4,8 @@ import dev.troupe.gfs.common.PackRange;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.common.Unpacker;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.LazyIterators;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.common.FolderRow.Totals;
 import dev.troupe.gfs.master.metadata.QuotaTable.Charge;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -13,6 +13,7 @@ import dev.troupe.gfs.common.PackedListing;
 import dev.troupe.gfs.common.Packer;
 import dev.troupe.gfs.master.metadata.Namespace.Entry;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.List;
 
 /** Applies the events by which files come to share chunks, and cease to (§3.4). */

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Snapshot;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.NamespacePathRules;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package dev.troupe.gfs.master.metadata;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.ObjectMessage;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;

@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.packs;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.GfsSettings;
@@ -16,6 +15,7 @@ import dev.troupe.gfs.master.metadata.NamespacePath;
 import dev.troupe.gfs.master.metadata.NamespaceRules;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.protocol.PackMessage.MovePacked;
 import dev.troupe.gfs.protocol.PackMessage.OpenPack;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.packs;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
@@ -8,8 +7,9 @@ import dev.troupe.gfs.common.SharedName;
 import dev.troupe.gfs.master.metadata.Decision;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.PackEntry;
-import dev.troupe.gfs.master.metadata.TableSweep;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.master.metadata.table.TableSweep;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.PackMessage;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package dev.troupe.gfs.master.quotas;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.MakeFolder;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -21,6 +20,7 @@ import dev.troupe.gfs.master.metadata.Reads;
 import dev.troupe.gfs.protocol.AttributeMessage;
 import dev.troupe.gfs.protocol.AttributeMessage.QuotaListing;
 import dev.troupe.gfs.protocol.AttributeMessage.SetQuota;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;

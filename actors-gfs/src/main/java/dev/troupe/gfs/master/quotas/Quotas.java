@@ -1,7 +1,6 @@
 package dev.troupe.gfs.master.quotas;
 
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.AskLease;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsSettings;
@@ -14,6 +13,7 @@ import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.master.metadata.QuotaEvents;
 import dev.troupe.gfs.master.metadata.QuotaTable;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

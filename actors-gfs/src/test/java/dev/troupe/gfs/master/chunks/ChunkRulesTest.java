@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.chunks.ReReplicationRules.Need;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.troupe.gfs.master.chunks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsSettings;
-import dev.troupe.gfs.ReplicaReport;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;

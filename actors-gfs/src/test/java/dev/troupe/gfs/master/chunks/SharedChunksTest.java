@@ -4,7 +4,6 @@ import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.FileStatus;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Purge;
@@ -15,6 +14,7 @@ import dev.troupe.gfs.MasterWorld;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.protocol.AttributeMessage.SetReplication;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.troupe.gfs.master.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Done;
@@ -19,6 +18,7 @@ import dev.troupe.gfs.master.Setup;
 import dev.troupe.gfs.master.metadata.Checkpoint;
 import dev.troupe.gfs.master.metadata.Metadata;
 import dev.troupe.gfs.protocol.AttributeMessage;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;

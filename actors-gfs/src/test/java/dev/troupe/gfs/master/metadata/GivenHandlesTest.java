@@ -4,9 +4,9 @@ import static dev.troupe.gfs.MasterWorld.LIMIT;
 import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.MasterWorld;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.testkit.sim.JournalCopy;
 import java.time.Duration;
 import java.util.List;

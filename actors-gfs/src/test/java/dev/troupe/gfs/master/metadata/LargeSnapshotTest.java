@@ -4,7 +4,6 @@ import static dev.troupe.gfs.MasterWorld.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.ContentSummary;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
@@ -20,6 +19,7 @@ import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.protocol.AttributeMessage.Summarize;
 import dev.troupe.gfs.protocol.AttributeMessage.Summary;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Rename;
@@ -12,6 +11,8 @@ import dev.troupe.gfs.GfsMessage.Undelete;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.common.FolderRow;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
+import dev.troupe.gfs.protocol.GfsEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

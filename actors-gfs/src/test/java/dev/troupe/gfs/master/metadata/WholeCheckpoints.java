@@ -2,6 +2,7 @@ package dev.troupe.gfs.master.metadata;
 
 import dev.troupe.gfs.common.FolderRow;
 import dev.troupe.gfs.master.metadata.Tables.Table;
+import dev.troupe.gfs.master.metadata.table.PackedTable;
 import dev.troupe.gfs.migration.WholeCheckpoint;
 import dev.troupe.gfs.migration.WholeCheckpoint.File;
 import dev.troupe.gfs.migration.WholeCheckpoint.Folder;

@@ -3,7 +3,6 @@ package dev.troupe.gfs.master.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.gfs.GfsEvent;
 import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -23,6 +22,7 @@ import dev.troupe.gfs.master.metadata.Namespace;
 import dev.troupe.gfs.master.metadata.PackEntry;
 import dev.troupe.gfs.master.metadata.PackTable;
 import dev.troupe.gfs.master.metadata.Turn;
+import dev.troupe.gfs.protocol.GfsEvent;
 import dev.troupe.gfs.protocol.PackMessage;
 import dev.troupe.gfs.protocol.PackMessage.MovePacked;
 import dev.troupe.gfs.protocol.PackMessage.OpenPack;

@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.cluster;
 
-import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.Libraries;
-import dev.troupe.mapreduce.task.SideFiles;
-import dev.troupe.mapreduce.task.SideFolders;
 import dev.troupe.mapreduce.task.TemporaryFolder;
+import dev.troupe.mapreduce.task.side.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,6 @@
 package dev.troupe.mapreduce.cluster;
 
 import dev.troupe.gfs.GfsException;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.Chain;
@@ -16,11 +14,13 @@ import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.commit.Rewrite;
 import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.migration.RangedModes;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.OptionalColumns;
-import dev.troupe.mapreduce.task.ParameterCheck;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.check.OptionalColumns;
+import dev.troupe.mapreduce.task.check.ParameterCheck;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.logged.TableShape;

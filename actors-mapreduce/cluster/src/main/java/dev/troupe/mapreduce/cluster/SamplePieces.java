@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.cluster;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.Split;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static dev.troupe.mapreduce.task.table.Column.Kind.LONG;
 import static dev.troupe.mapreduce.task.table.Column.Kind.STRING;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.RowWriter;

@@ -2,13 +2,13 @@ package dev.troupe.mapreduce.delta;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.RunColumns;
 import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.key.EarlierRun;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.LoggedTable;
 import dev.troupe.mapreduce.task.logged.LogSource;

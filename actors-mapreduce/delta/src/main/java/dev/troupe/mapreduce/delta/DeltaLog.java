@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.delta;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.TableState;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.TableShape;
 import dev.troupe.mapreduce.task.table.PlainText;

@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.delta;
 
 import dev.troupe.gfs.merge.FolderMerge;
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.upkeep.Tables;

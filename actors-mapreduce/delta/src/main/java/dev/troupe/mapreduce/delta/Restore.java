@@ -1,7 +1,7 @@
 package dev.troupe.mapreduce.delta;
 
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.logged.DeletionVector;
 import dev.troupe.mapreduce.task.logged.LogSource;

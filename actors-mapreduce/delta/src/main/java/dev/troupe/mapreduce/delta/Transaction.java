@@ -3,12 +3,12 @@ package dev.troupe.mapreduce.delta;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.merge.FolderMerge;
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.commit.CommitNotes;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.commit.Unconfirmed;
 import dev.troupe.mapreduce.commit.WriteMode;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.util.List;

@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.cluster.GfsNode;
-import dev.troupe.mapreduce.GfsJobFiles;
-import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.commit.TableCommit;
 import dev.troupe.mapreduce.commit.TableState;
 import dev.troupe.mapreduce.commit.TableWrite;
+import dev.troupe.mapreduce.storage.GfsJobFiles;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;

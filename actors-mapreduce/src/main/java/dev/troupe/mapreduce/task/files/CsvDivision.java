@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.input.CsvCutFinder;
-import dev.troupe.mapreduce.task.input.CsvCuts;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.csv.CsvCutFinder;
+import dev.troupe.mapreduce.task.input.csv.CsvCuts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

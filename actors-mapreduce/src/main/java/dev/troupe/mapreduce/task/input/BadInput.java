@@ -13,21 +13,22 @@ import java.util.function.BiConsumer;
 public final class BadInput {
 
   /** Ends a message about a record that can be left out. */
-  static final String HOW_TO_SKIP = "; -D job.skip-bad-records=true skips and counts such records";
+  public static final String HOW_TO_SKIP =
+      "; -D job.skip-bad-records=true skips and counts such records";
 
   /**
    * Where in its file a record begins.
    *
    * @param line from 1; 0 if it is not known
    */
-  record Place(long offset, long line) {
+  public record Place(long offset, long line) {
     @Override
     public String toString() {
       return "at byte " + offset + (line > 0 ? ", line " + line : "");
     }
 
     /** With the record's beginning, by which people find it where its line is not known. */
-    String with(String record) {
+    public String with(String record) {
       String shown = record.length() > SHOWN ? record.substring(0, SHOWN) + "..." : record;
       return this + ": " + shown.replaceAll("\\p{Cc}", " ");
     }
@@ -57,7 +58,7 @@ public final class BadInput {
     found(new Place(offset, 0), what);
   }
 
-  void found(Place place, String what) {
+  public void found(Place place, String what) {
     found(place.toString(), what);
   }
 
@@ -75,7 +76,7 @@ public final class BadInput {
     return failure(new Place(offset, 0), what);
   }
 
-  FaultException failure(Place place, String what) {
+  public FaultException failure(Place place, String what) {
     return failure(place.toString(), what);
   }
 
@@ -99,7 +100,7 @@ public final class BadInput {
     return binary;
   }
 
-  void count(String counter) {
+  public void count(String counter) {
     count(counter, 1);
   }
 

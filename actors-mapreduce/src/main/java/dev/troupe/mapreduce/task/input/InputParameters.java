@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.csv.CsvOptions;
 import java.util.Locale;
 import java.util.Map;
 

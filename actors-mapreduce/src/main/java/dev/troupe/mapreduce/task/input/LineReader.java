@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Lines of text, without their ends. A line in UTF-8 is decoded only if somebody asks for it. */
-final class LineReader implements Lines {
+public final class LineReader implements Lines {
 
   private final LineScanner scanner;
   private final TextEncoding encoding;
@@ -61,7 +61,7 @@ final class LineReader implements Lines {
   }
 
   /** Goes to the next line even if it {@link #isTooLong} or {@link #isMalformed}. */
-  boolean nextOfAny() {
+  public boolean nextOfAny() {
     if (!scanner.next()) {
       return false;
     }
@@ -116,12 +116,12 @@ final class LineReader implements Lines {
   }
 
   /** If so, only the line's place is known. */
-  boolean isTooLong() {
+  public boolean isTooLong() {
     return scanner.isTooLong();
   }
 
   /** Whether the line has bytes that are no text, and that the job does not want replaced. */
-  boolean isMalformed() {
+  public boolean isMalformed() {
     return malformed;
   }
 
@@ -134,33 +134,33 @@ final class LineReader implements Lines {
   }
 
   /** What the user is told about a line that {@link #isMalformed}. */
-  String noText() {
+  public String noText() {
     return "this line is "
         + encoding.noText()
         + (bad.isBinary() ? "; but the file seems to be binary" : "");
   }
 
-  BadInput.Place place() {
+  public BadInput.Place place() {
     return new BadInput.Place(scanner.offset(), scanner.number());
   }
 
   /** Null if the file's bytes cannot be scanned. */
-  Window window() {
+  public Window window() {
     return encoding.keepsAscii() ? new Ahead() : null;
   }
 
   /** Says how many lines of the file lie before the split. */
-  void followLines(long before) {
+  public void followLines(long before) {
     scanner.followLines(before);
   }
 
   /** How the line ends; empty if with the file. */
-  String ending() {
+  public String ending() {
     return scanner.ending();
   }
 
   /** How many bytes the line has in the file, without its end. */
-  int storedLength() {
+  public int storedLength() {
     return scanner.length();
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.input.csv.CsvOptions;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Outline;

@@ -78,7 +78,7 @@ public final class TableInput {
   }
 
   /** Whether the job reads a table, and this file of it as CSV. */
-  static boolean isCsv(JobSpec job, byte[] head) {
+  public static boolean isCsv(JobSpec job, byte[] head) {
     return InputKinds.of(job) == InputKind.TABLE
         && head.length > 0
         && BinaryFormat.nameOf(head).isEmpty()
@@ -162,7 +162,7 @@ public final class TableInput {
     return new BinaryRows(task.job().withParameters(parameters), format, file, split, copy);
   }
 
-  static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
+  public static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
     PushbackInputStream in = new PushbackInputStream(piece.in(), PackedFormat.HEAD);
     byte[] head = RecordLines.isHead(piece.head()) ? MapInput.peek(in) : piece.head();
     checkMark(job, piece.split().path(), head);

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param markLength bytes of the byte-order mark at the beginning of the file
  * @param replaces whether bytes that are no text become U+FFFD, or make their line a bad record
  */
-record TextEncoding(
+public record TextEncoding(
     Charset charset, byte[] lineFeed, byte[] lineReturn, int markLength, boolean replaces) {
 
   private record Mark(Charset charset, byte[] bytes) {
@@ -110,7 +110,7 @@ record TextEncoding(
   }
 
   /** Whether each byte of ASCII is that character, wherever it stands. */
-  boolean keepsAscii() {
+  public boolean keepsAscii() {
     return charset.name().matches("UTF-8|US-ASCII|ISO-8859-.*|windows-125.");
   }
 

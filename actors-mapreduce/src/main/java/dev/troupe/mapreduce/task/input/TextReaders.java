@@ -8,6 +8,9 @@ import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.input.csv.CsvCuts;
+import dev.troupe.mapreduce.task.input.csv.CsvOptions;
+import dev.troupe.mapreduce.task.input.csv.CsvRowReader;
 import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.ByteArrayInputStream;
@@ -19,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Makes the readers of the kinds that are made of lines: text, CSV and JSON Lines. */
-final class TextReaders {
+public final class TextReaders {
 
   private final JobSpec job;
   private final Parameters parameters;
@@ -27,7 +30,7 @@ final class TextReaders {
   private final int maxRecord;
   private final BadInput bad;
 
-  TextReaders(JobSpec job, InputPiece piece, BadInput bad) {
+  public TextReaders(JobSpec job, InputPiece piece, BadInput bad) {
     this.job = job;
     this.piece = RecordLines.isHead(piece.head()) ? new RecordLines(job).asText(piece) : piece;
     this.bad = bad;
@@ -35,7 +38,7 @@ final class TextReaders {
     maxRecord = InputParameters.maxRecord(parameters);
   }
 
-  TextEncoding encoding() {
+  public TextEncoding encoding() {
     return TextEncoding.of(piece.head(), parameters);
   }
 
@@ -102,7 +105,7 @@ final class TextReaders {
     return new InputPiece(FileList.whole(split.path(), length), piece.head(), piece.in());
   }
 
-  CsvRowReader csv() {
+  public CsvRowReader csv() {
     CsvOptions options = CsvOptions.of(parameters);
     Split split = piece.split();
     refusePairs(piece.head());
@@ -128,7 +131,7 @@ final class TextReaders {
   }
 
   /** The top of a divided file may reach beyond its first split, so all splits look here. */
-  Optional<CsvRowReader.Layout> layoutInHead(CsvOptions options) {
+  public Optional<CsvRowReader.Layout> layoutInHead(CsvOptions options) {
     byte[] head = piece.head();
     Split split = new Split(piece.split().path(), 0, head.length, head.length);
     BadInput uncounted = new BadInput(split.path(), false);

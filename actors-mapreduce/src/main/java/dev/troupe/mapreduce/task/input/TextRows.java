@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.csv.CsvFields;
+import dev.troupe.mapreduce.task.input.csv.CsvRowReader;
 import dev.troupe.mapreduce.task.scan.CsvScanner;
 import dev.troupe.mapreduce.task.scan.RowScanner;
 import dev.troupe.mapreduce.task.scan.Scannable;

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.csv.CsvOptions;
 import dev.troupe.mapreduce.task.packing.CsvForm;
 import dev.troupe.mapreduce.task.table.NumberParser;
 import dev.troupe.mapreduce.task.table.Rows;
@@ -60,7 +61,7 @@ public final class WrittenParts {
   }
 
   /** Whether the file is a job's text, and the reader has not said that this text is CSV. */
-  static boolean isText(String path, Parameters given) {
+  public static boolean isText(String path, Parameters given) {
     Matcher name = PART.matcher(path);
     return name.matches()
         && name.group(3) == null

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.task.logged;
 
 import dev.troupe.gfs.GfsException;
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;

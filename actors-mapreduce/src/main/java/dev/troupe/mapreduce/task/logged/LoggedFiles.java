@@ -6,7 +6,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnMapping;
 import dev.troupe.mapreduce.task.table.PlainText;

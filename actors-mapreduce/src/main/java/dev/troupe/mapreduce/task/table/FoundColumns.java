@@ -3,7 +3,7 @@ package dev.troupe.mapreduce.task.table;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.FaultException;
-import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

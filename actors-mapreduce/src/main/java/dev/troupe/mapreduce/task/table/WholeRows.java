@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import java.util.Map;
 import java.util.Optional;
 

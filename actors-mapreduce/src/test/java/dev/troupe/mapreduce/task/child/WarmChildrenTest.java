@@ -3,13 +3,13 @@ package dev.troupe.mapreduce.task.child;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.MapResult;

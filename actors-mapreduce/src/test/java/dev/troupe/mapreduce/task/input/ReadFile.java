@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Random;
 
 /** Reads a file as the map tasks of a job do, with the skipped records of all of them. */
-record ReadFile<V>(List<Long> keys, List<V> values, BadInput bad) {
+public record ReadFile<V>(List<Long> keys, List<V> values, BadInput bad) {
 
   /** A job with these parameters, each as {@code name=value}. */
-  static JobSpec job(InputKind kind, String... parameters) {
+  public static JobSpec job(InputKind kind, String... parameters) {
     Map<String, String> all = new HashMap<>();
     for (String parameter : parameters) {
       all.put(parameter.split("=", 2)[0], parameter.split("=", 2)[1]);

@@ -7,12 +7,12 @@ import java.io.InputStream;
 import java.util.Random;
 
 /** The bytes of a split as a task gets them. */
-final class SplitText {
+public final class SplitText {
 
   private SplitText() {}
 
   /** What the cut takes of the file; both it and the reader get pieces of any small size. */
-  static InputStream of(byte[] file, SplitCut cut, Random random) {
+  public static InputStream of(byte[] file, SplitCut cut, Random random) {
     ByteArrayOutputStream local = new ByteArrayOutputStream();
     int at = (int) cut.from();
     while (!cut.isComplete() && at < file.length) {

@@ -1,8 +1,8 @@
 package dev.troupe.replicated.sim;
 
 import dev.troupe.raft.StateMachine;
-import dev.troupe.replicated.GroupMachine;
-import dev.troupe.replicated.KeyValueStore;
+import dev.troupe.replicated.machine.GroupMachine;
+import dev.troupe.replicated.machine.KeyValueStore;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.troupe.replicated.sim;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
-import dev.troupe.replicated.Transport;
+import dev.troupe.replicated.protocol.Transport;
 import dev.troupe.testkit.sim.SimNodeContext;
 import java.util.HashSet;
 import java.util.Set;

@@ -18,7 +18,7 @@ import dev.troupe.app.frangipani.FileTrees;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.gfs.Progress;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.options.Counting;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FrangipaniClient;

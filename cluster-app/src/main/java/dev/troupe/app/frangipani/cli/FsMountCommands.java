@@ -8,7 +8,7 @@ import dev.troupe.app.frangipani.FileErrors;
 import dev.troupe.app.frangipani.MountLosses;
 import dev.troupe.app.frangipani.MountLosses.Mark;
 import dev.troupe.app.frangipani.MountProcess;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.mount.FuseMount;

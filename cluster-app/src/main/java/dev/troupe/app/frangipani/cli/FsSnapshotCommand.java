@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.frangipani.FsConnection;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.Fsck;
 import dev.troupe.frangipani.petal.Snapshot;

@@ -4,7 +4,7 @@ import static dev.troupe.app.gfs.cli.GfsAdminCommands.count;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.FileHealth;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.troupe.app.gfs.GfsGlob;
 import dev.troupe.app.gfs.PlainAppend;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.gfs.RecordSource;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;

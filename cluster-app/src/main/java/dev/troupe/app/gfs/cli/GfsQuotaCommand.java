@@ -5,7 +5,7 @@ import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.QuotaText;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.gfs.Quota;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.troupe.app.mapreduce.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobEntry;
 import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobWatch;
-import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLogs;

@@ -9,7 +9,7 @@ import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.gfs.merge.FolderVersion;
-import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;

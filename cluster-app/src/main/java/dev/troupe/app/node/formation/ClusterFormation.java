@@ -1,10 +1,10 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.formation.Sight.Stage;
 import dev.troupe.app.node.formation.Sight.Standing;
 import dev.troupe.app.node.membership.MemberDirectory;
 import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.NodeClock;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.formation.NonVoterFormation.View;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.version.ClusterVersion;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.node.Seeds;
-import dev.troupe.app.ops.Disk;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.node.settings.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

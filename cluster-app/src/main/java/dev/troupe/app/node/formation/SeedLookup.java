@@ -1,8 +1,8 @@
 package dev.troupe.app.node.formation;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.Seeds;
-import dev.troupe.app.node.Seeds.Seed;
+import dev.troupe.app.node.settings.Seeds;
+import dev.troupe.app.node.settings.Seeds.Seed;
 import dev.troupe.app.node.settings.SettingsReader;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,12 +1,12 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.node.Member;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.raft.Configuration;
-import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.transport.MemberAddresses;
 import dev.troupe.shards.StoreNode;
 import java.util.Collections;
 import java.util.HashSet;

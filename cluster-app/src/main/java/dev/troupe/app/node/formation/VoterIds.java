@@ -1,7 +1,7 @@
 package dev.troupe.app.node.formation;
 
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.local.VoterFolder;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.local.VoterFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.troupe.app.node.health;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.health.StatusExchange.Told;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.RestoreMark;
+import dev.troupe.app.place.RestoreMark;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.users.Users;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.troupe.app.node.health;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
 import java.util.Optional;

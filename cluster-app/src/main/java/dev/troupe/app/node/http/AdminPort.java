@@ -2,10 +2,10 @@ package dev.troupe.app.node.http;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.place.Ports;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.PortAccess;

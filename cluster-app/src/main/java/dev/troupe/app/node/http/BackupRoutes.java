@@ -1,9 +1,9 @@
 package dev.troupe.app.node.http;
 
+import dev.troupe.app.client.LastBackup;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.services.RunningNode;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.client.LastBackup;
 import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.troupe.app.node.http;
 
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.ops.client.AccountRefused;
+import dev.troupe.app.routes.AccountRefused;
 import dev.troupe.net.http.HttpConnection;
 import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.peer.Peers;

@@ -3,7 +3,7 @@ package dev.troupe.app.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.ops.client.CommandUser;
+import dev.troupe.app.routes.CommandUser;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.audit.Origin;

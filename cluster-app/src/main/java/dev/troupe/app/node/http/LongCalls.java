@@ -3,10 +3,10 @@ package dev.troupe.app.node.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.client.RouteSecret;
+import dev.troupe.app.routes.RouteSecret;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Shares;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers a service's POSTs, which may outlast the HTTP port's time limit; {@link
- * dev.troupe.app.ops.client.ServiceClient} makes them. Each has a thread.
+ * dev.troupe.app.client.ServiceClient} makes them. Each has a thread.
  *
  * <p>A refusal has a status of 400 or more, and an object with {@code error}. Any other answer is
  * lines of JSON objects: some with {@code progress} or a {@code part}, and a last one with either

@@ -2,7 +2,7 @@ package dev.troupe.app.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.app.ops.client.RouteSecret;
+import dev.troupe.app.routes.RouteSecret;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.function.Predicate;

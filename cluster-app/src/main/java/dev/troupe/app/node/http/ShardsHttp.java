@@ -1,7 +1,7 @@
 package dev.troupe.app.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.shards.InDoubt;
 import dev.troupe.shards.ShardAdmin;
 import dev.troupe.shards.ShardException;
@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** What {@code POST /shards} does; {@link dev.troupe.app.ops.ShardsClient} has its form. */
+/** What {@code POST /shards} does; {@link dev.troupe.app.client.ShardsClient} has its form. */
 record ShardsHttp(ActorSystem<?> system) {
 
   CompletionStage<HttpResponse> carryOut(JsonNode wish) {

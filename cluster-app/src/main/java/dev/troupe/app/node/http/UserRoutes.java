@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.Seeds;
-import dev.troupe.app.node.TlsFiles;
 import dev.troupe.app.node.http.LongCalls.Call;
 import dev.troupe.app.node.services.RunningNode;
+import dev.troupe.app.node.settings.Seeds;
+import dev.troupe.app.node.settings.TlsFiles;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.net.peer.AllowedAccounts;

@@ -2,10 +2,10 @@ package dev.troupe.app.node.masters;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.RoleGroup;
-import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.node.membership.RoleGroup;
+import dev.troupe.app.node.membership.RoleVoters;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.replicated.GroupSetup;

@@ -1,6 +1,6 @@
 package dev.troupe.app.node.masters;
 
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.spec.Pinning;
 import dev.troupe.cluster.Masters;
 import dev.troupe.net.Network;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node.masters;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.spec.Pinning;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;

@@ -1,9 +1,8 @@
 package dev.troupe.app.node.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.health.StatusExchange;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
 import dev.troupe.shards.StoreNode;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node.membership;
 
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.cluster.Directory;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,7 @@
 package dev.troupe.app.node.membership;
 
-import dev.troupe.app.node.RoleGroup;
-import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.store.StoreHandover;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.voters.GroupVotes;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.cluster.voters.Handovers.Progress;

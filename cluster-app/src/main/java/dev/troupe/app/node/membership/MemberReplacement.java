@@ -1,11 +1,11 @@
 package dev.troupe.app.node.membership;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.health.StatusExchange;
 import dev.troupe.app.node.membership.ReplacementRules.Stage;
 import dev.troupe.app.node.membership.ReplacementRules.Step;
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;

@@ -1,9 +1,8 @@
 package dev.troupe.app.node.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.RoleGroup;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.StoreNode;

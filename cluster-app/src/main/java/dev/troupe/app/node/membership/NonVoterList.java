@@ -1,11 +1,11 @@
 package dev.troupe.app.node.membership;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.ServiceCatalog;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.node.store.StoreHandover;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.cluster.Directory;
 import dev.troupe.kryo.Growing;

@@ -1,9 +1,8 @@
 package dev.troupe.app.node.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.node.RoleVoters;
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.status.ClusterView;
+import dev.troupe.app.status.NodeView;
 import dev.troupe.cluster.voters.Handover;
 import java.util.List;
 import java.util.Map;

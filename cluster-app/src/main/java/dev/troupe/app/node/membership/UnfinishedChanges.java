@@ -1,7 +1,6 @@
 package dev.troupe.app.node.membership;
 
-import dev.troupe.app.node.RoleVoters;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;

@@ -1,9 +1,9 @@
 package dev.troupe.app.node.membership;
 
 import dev.troupe.cluster.Directory;
-import dev.troupe.raft.MemberControl;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.role.MemberControl;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;

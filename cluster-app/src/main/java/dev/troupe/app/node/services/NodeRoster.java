@@ -1,8 +1,8 @@
 package dev.troupe.app.node.services;
 
-import dev.troupe.app.node.Member;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.membership.NonVoterList;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.version.Roster;

@@ -1,11 +1,11 @@
 package dev.troupe.app.node.services;
 
 import dev.troupe.app.metrics.NodeMetrics;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.NodeStatus;
 import dev.troupe.app.node.health.LastChanges;
 import dev.troupe.app.node.health.RestoreKeeper;
-import dev.troupe.app.ops.RestoreMark;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.place.RestoreMark;
 import dev.troupe.shards.StoreNode;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

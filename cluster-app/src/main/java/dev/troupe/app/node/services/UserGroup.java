@@ -2,9 +2,9 @@ package dev.troupe.app.node.services;
 
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.RoleGroup;
-import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.node.membership.RoleGroup;
+import dev.troupe.app.node.membership.RoleVoters;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;

@@ -1,10 +1,10 @@
 package dev.troupe.app.node.services;
 
 import dev.troupe.app.migration.UserFiles;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.Seeds;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.node.settings.Seeds;
 import dev.troupe.app.node.settings.SettingsReader;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.Ports;
 import dev.troupe.app.users.UserHost;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.typed.RaftBehavior;

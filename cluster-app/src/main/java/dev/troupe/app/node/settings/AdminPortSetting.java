@@ -1,7 +1,6 @@
 package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.NodeSettings;
 import java.util.Optional;
 
 /** The setting {@code troupe.node.admin-port}. */

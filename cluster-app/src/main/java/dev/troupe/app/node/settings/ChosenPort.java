@@ -1,11 +1,9 @@
 package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.Member;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.DeclaredPort;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

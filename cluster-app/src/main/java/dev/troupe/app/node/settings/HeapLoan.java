@@ -2,7 +2,6 @@ package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.raft.Raft;
 import java.time.Duration;

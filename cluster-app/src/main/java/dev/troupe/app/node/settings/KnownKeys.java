@@ -3,7 +3,6 @@ package dev.troupe.app.node.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
-import dev.troupe.app.node.BadSetting;
 import java.util.List;
 
 /**

@@ -1,7 +1,6 @@
 package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.http.HttpPortSettings;
 import dev.troupe.net.peer.AllowedAccounts;

@@ -1,9 +1,7 @@
 package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.BadSetting;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.Credentials;

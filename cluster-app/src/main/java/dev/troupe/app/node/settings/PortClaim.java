@@ -2,12 +2,10 @@ package dev.troupe.app.node.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.node.Seeds;
-import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.Ports;
-import dev.troupe.app.ops.local.FoundPlace;
+import dev.troupe.app.place.DeclaredPort;
+import dev.troupe.app.place.FoundPlace;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.place.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,11 +1,11 @@
 package dev.troupe.app.node.store;
 
-import dev.troupe.app.node.Member;
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.Shards;
-import dev.troupe.shards.StoreHost;
 import dev.troupe.shards.StoreNode;
+import dev.troupe.shards.node.StoreHost;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

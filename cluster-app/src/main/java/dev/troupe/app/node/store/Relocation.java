@@ -1,14 +1,14 @@
 package dev.troupe.app.node.store;
 
-import dev.troupe.app.node.Member;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.node.settings.Member;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.raft.Configuration;
-import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.transport.MemberAddresses;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,10 +1,10 @@
 package dev.troupe.app.node.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.client.ShardsClient;
 import dev.troupe.app.node.health.StatusExchange;
-import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.app.node.settings.NodeSettings;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.redis.SlotMap;

@@ -1,7 +1,7 @@
 package dev.troupe.app.node.store;
 
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.app.client.ShardsClient;
+import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.shards.GroupHandover;
 import dev.troupe.shards.ShardedStore;

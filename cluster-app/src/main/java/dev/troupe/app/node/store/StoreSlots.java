@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.DeclaredPort;
+import dev.troupe.app.place.DeclaredPort;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import dev.troupe.shards.Shards;

@@ -1,6 +1,6 @@
 package dev.troupe.app.node.store;
 
-import dev.troupe.app.ops.Disk;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import java.io.IOException;

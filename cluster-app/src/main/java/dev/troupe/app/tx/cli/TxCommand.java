@@ -2,8 +2,8 @@ package dev.troupe.app.tx.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.app.client.ShardsClient;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.net.LaneSettings;

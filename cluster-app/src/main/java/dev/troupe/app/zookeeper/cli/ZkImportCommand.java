@@ -13,7 +13,7 @@ import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
-import dev.troupe.zookeeper.ApacheFolder;
+import dev.troupe.zookeeper.backup.ApacheFolder;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
 import java.io.OutputStream;

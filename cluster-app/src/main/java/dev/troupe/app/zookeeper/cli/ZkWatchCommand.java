@@ -2,7 +2,7 @@ package dev.troupe.app.zookeeper.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.zk.ZkConnection;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.WatchedEvent;

@@ -7,7 +7,7 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.Gfs;
 import java.io.PrintWriter;
 import java.io.StringWriter;

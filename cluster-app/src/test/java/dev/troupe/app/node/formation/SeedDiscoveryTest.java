@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.node.Seeds.Seed;
+import dev.troupe.app.node.settings.Seeds.Seed;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

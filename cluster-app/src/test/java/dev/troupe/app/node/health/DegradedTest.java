@@ -6,7 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.users.Users;

@@ -2,7 +2,7 @@ package dev.troupe.app.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

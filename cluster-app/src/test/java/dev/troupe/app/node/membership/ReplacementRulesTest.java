@@ -1,12 +1,12 @@
 package dev.troupe.app.node.membership;
 
-import static dev.troupe.app.ops.Statuses.address;
+import static dev.troupe.app.status.Statuses.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.node.membership.ReplacementRules.Change;
 import dev.troupe.app.node.membership.ReplacementRules.Stage;
 import dev.troupe.app.node.membership.ReplacementRules.Step;
-import dev.troupe.app.ops.Statuses;
+import dev.troupe.app.status.Statuses;
 import dev.troupe.cluster.voters.Handover.State;
 import org.junit.jupiter.api.Test;
 

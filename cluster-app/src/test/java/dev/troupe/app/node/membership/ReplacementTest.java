@@ -2,12 +2,12 @@ package dev.troupe.app.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.AllServices;
-import dev.troupe.app.node.InitTest;
 import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.node.http.Browser;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.node.settings.InitTest;
+import dev.troupe.app.place.Place;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

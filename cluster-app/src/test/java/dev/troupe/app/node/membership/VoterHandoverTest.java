@@ -3,10 +3,10 @@ package dev.troupe.app.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.NodeView;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.json.Json;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.status.ClusterView;
+import dev.troupe.app.status.NodeView;
 import dev.troupe.cluster.voters.Handover;
 import java.nio.file.Path;
 import java.util.List;

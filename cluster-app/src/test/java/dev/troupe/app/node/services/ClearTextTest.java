@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.app.client.NodeTls;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.client.NodeTls;
+import dev.troupe.app.place.Place;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.MainInThisJvm;
+import dev.troupe.app.disk.Disk;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileChunk;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.testing.Await;
 import dev.troupe.tx.Resource;

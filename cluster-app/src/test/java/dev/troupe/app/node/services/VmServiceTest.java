@@ -8,13 +8,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.local.AddedRoles;
+import dev.troupe.app.local.NodeConfigWriter;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodeConfig;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.NodeConfigWriter;
-import dev.troupe.app.ops.Place;
-import dev.troupe.app.ops.local.AddedRoles;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.status.ClusterFile;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.BufferedReader;
 import java.io.IOException;

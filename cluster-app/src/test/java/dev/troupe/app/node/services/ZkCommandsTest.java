@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.status.StatusClient;
 import dev.troupe.app.zookeeper.cli.ZkStreams;
 import dev.troupe.testing.Await;
-import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
+import dev.troupe.zookeeper.tree.AclRules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.MainInThisJvm;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
 import dev.troupe.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;

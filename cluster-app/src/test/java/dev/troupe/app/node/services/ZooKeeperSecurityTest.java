@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.app.ops.Place;
-import dev.troupe.zookeeper.AclRules;
+import dev.troupe.app.place.Place;
+import dev.troupe.zookeeper.tree.AclRules;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;

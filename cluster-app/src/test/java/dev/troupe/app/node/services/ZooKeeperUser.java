@@ -4,8 +4,8 @@ import static dev.troupe.testing.TimeFactor.dilated;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.troupe.app.ops.LocalHttp;
-import dev.troupe.app.ops.Place;
+import dev.troupe.app.place.Place;
+import dev.troupe.app.routes.LocalHttp;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.URI;

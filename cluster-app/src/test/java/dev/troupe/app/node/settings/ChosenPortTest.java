@@ -3,9 +3,8 @@ package dev.troupe.app.node.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.DeclaredPort;
-import dev.troupe.app.ops.Ports;
+import dev.troupe.app.place.DeclaredPort;
+import dev.troupe.app.place.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.raft.RaftStatus;

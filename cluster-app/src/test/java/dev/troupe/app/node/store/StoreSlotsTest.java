@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.Json;
+import dev.troupe.app.json.Json;
+import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.shards.Shards;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package dev.troupe.journal.migration;
 
 import dev.troupe.journal.DamagedJournalException;
-import dev.troupe.journal.EventBytes;
-import dev.troupe.journal.NeededSnapshots;
-import dev.troupe.journal.Operation;
-import dev.troupe.journal.SnapshotFolder;
-import dev.troupe.journal.Streams;
-import dev.troupe.journal.Tables;
+import dev.troupe.journal.rocks.Tables;
+import dev.troupe.journal.snapshot.SnapshotFolder;
+import dev.troupe.journal.store.NeededSnapshots;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.Operation;
+import dev.troupe.journal.stream.Streams;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -86,18 +86,18 @@ record SignatureV4(
 
   static SignatureV4 ofQuery(S3Request request, Instant now) {
     S3Error malformed = S3Error.AUTHORIZATION_QUERY_MALFORMED;
-    String incarnation = request.text("X-Amz-Expires");
+    String lifetime = request.text("X-Amz-Expires");
     if (!request.text("X-Amz-Algorithm").equals(ALGORITHM)) {
       throw malformed.because("X-Amz-Algorithm must be " + ALGORITHM);
-    } else if (!incarnation.matches("-?\\d{1,6}")
-        || Long.parseLong(incarnation) > MAX_LIFETIME.toSeconds()) {
+    } else if (!lifetime.matches("-?\\d{1,6}")
+        || Long.parseLong(lifetime) > MAX_LIFETIME.toSeconds()) {
       throw malformed.because(
           "X-Amz-Expires must be a number of seconds up to " + MAX_LIFETIME.toSeconds());
     }
     String payload = request.header(Payload.SHA256_HEADER).orElse(Payload.UNSIGNED);
     SignatureV4 signature =
         read(request, name -> request.text("X-Amz-" + name), payload, malformed);
-    if (now.isAfter(signature.time.plusSeconds(Long.parseLong(incarnation)))) {
+    if (now.isAfter(signature.time.plusSeconds(Long.parseLong(lifetime)))) {
       throw Signature.expired();
     } else if (signature.time.isAfter(now.plus(MAX_SKEW))) {
       throw S3Error.ACCESS_DENIED.because("Request is not valid yet");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.Heartbeat;
-import dev.troupe.gfs.ReplicaReport;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
 import dev.troupe.net.sim.SimulatedNetwork;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce.cluster.driver;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceClient;
-import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
+import dev.troupe.mapreduce.protocol.MapReduceActors;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Drive;
+import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.net.Network;
 import java.nio.file.Path;

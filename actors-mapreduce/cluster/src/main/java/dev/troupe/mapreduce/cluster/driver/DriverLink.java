@@ -1,9 +1,9 @@
 package dev.troupe.mapreduce.cluster.driver;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.chain.ChainJob;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.mapreduce.task.type.Codecs;

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.cluster.driver;
 
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Drive;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

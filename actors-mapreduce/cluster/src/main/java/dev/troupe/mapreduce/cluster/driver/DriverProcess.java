@@ -1,15 +1,15 @@
 package dev.troupe.mapreduce.cluster.driver;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
-import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
 import dev.troupe.mapreduce.chain.DriverCall.Kind;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.scratch.ShortPath;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.Libraries;

@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.cluster.driver;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Context;
@@ -11,10 +9,12 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.chain.ChainJob;
 import dev.troupe.mapreduce.chain.DriverCall;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import dev.troupe.mapreduce.task.version.CodeVersion;
 import dev.troupe.net.Failures;
 import java.io.IOException;

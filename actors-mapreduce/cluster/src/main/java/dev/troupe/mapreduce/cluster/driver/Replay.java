@@ -1,10 +1,6 @@
 package dev.troupe.mapreduce.cluster.driver;
 
-import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobFilesException;
-import dev.troupe.mapreduce.JobFingerprint;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceMessage.Drive;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
@@ -19,6 +15,10 @@ import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.commit.ChainOutput;
 import dev.troupe.mapreduce.commit.WriteMode;
 import dev.troupe.mapreduce.migration.HashedParameters;
+import dev.troupe.mapreduce.protocol.MapReduceMessage.Drive;
+import dev.troupe.mapreduce.registry.JobFingerprint;
+import dev.troupe.mapreduce.storage.JobFiles;
+import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.ChainRun;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.files.InputNotes;

@@ -2,7 +2,7 @@ package dev.troupe.mapreduce.formats.metadata;
 
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.side.SideFiles;
 import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.PlainText;

@@ -94,12 +94,12 @@ final class LoadingGate {
     }
 
     @Override
-    protected void onReply(byte[] reply) {
+    public void onReply(byte[] reply) {
       answered = true;
     }
 
     @Override
-    protected void onFailure(CallFailure why) {
+    public void onFailure(CallFailure why) {
       failedOnce = true;
       removed = why == CallFailure.REMOVED;
       asking = false;

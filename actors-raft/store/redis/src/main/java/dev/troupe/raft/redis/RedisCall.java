@@ -89,12 +89,12 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   }
 
   @Override
-  protected Runnable afterwards() {
+  public Runnable afterwards() {
     return pipeline.waker();
   }
 
   @Override
-  protected void onReply(byte[] reply) {
+  public void onReply(byte[] reply) {
     expectNothing();
     pipeline.replyArrived(reply.length);
     if (OUTCOME.compareAndSet(this, null, reply)) {
@@ -106,7 +106,7 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   }
 
   @Override
-  protected void onFailure(CallFailure failure) {
+  public void onFailure(CallFailure failure) {
     expectNothing();
     pipeline.failureArrived(failure);
     if (OUTCOME.compareAndSet(this, null, failure)) {

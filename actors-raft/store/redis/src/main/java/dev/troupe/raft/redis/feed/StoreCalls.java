@@ -31,12 +31,12 @@ record StoreCalls(GroupClient store, Loop loop) {
           }
 
           @Override
-          protected void onReply(byte[] reply) {
+          public void onReply(byte[] reply) {
             loop.execute(() -> onReply.accept(reply));
           }
 
           @Override
-          protected void onFailure(CallFailure failure) {
+          public void onFailure(CallFailure failure) {
             loop.execute(() -> onFailure.accept(failure));
           }
         });

@@ -1,4 +1,0 @@
-package dev.troupe.craq;
-
-/** All that the manager accepts. */
-interface ManagerInput {}

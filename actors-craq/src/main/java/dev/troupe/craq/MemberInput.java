@@ -1,4 +1,0 @@
-package dev.troupe.craq;
-
-/** All that a member of a chain accepts. */
-interface MemberInput {}

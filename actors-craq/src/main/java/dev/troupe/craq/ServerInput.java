@@ -1,4 +1,0 @@
-package dev.troupe.craq;
-
-/** All that a node's server accepts. */
-interface ServerInput {}

@@ -1,0 +1,2 @@
+/** The configuration manager, which repairs chains. Begin at {@code ChainRules}. */
+package dev.troupe.craq.manager;

@@ -1,0 +1,2 @@
+/** One server's blocks in a folder. Begin at {@code FolderStore}. */
+package dev.troupe.frangipani.petal.store;

@@ -1,4 +1,0 @@
-package dev.troupe.vmft;
-
-/** All that the arbiter accepts. */
-interface ArbiterInput {}

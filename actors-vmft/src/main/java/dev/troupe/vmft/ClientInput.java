@@ -1,4 +1,0 @@
-package dev.troupe.vmft;
-
-/** All that a node's client accepts. */
-interface ClientInput {}

@@ -1,4 +1,0 @@
-package dev.troupe.vmft;
-
-/** All that a copy of a guest accepts. */
-interface CopyInput {}

@@ -1,4 +1,0 @@
-package dev.troupe.vmft;
-
-/** All that a gateway accepts. */
-interface GatewayInput {}

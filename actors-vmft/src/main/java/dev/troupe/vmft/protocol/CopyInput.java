@@ -1,0 +1,4 @@
+package dev.troupe.vmft.protocol;
+
+/** All that a copy of a guest accepts. */
+public interface CopyInput {}

@@ -1,0 +1,4 @@
+package dev.troupe.vmft.protocol;
+
+/** All that a gateway accepts. */
+public interface GatewayInput {}

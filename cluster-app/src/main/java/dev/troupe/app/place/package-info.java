@@ -1,0 +1,2 @@
+/** Where a node is: its folder, host and ports. Begin at {@code Place}. */
+package dev.troupe.app.place;

@@ -1,0 +1,2 @@
+/** The queries of a read journal. Begin at {@code Queries}. */
+package dev.troupe.journal.query;

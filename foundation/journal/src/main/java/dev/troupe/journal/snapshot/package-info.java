@@ -1,0 +1,2 @@
+/** Snapshots as files. Begin at {@code SnapshotFolder}. */
+package dev.troupe.journal.snapshot;

@@ -1,0 +1,5 @@
+/**
+ * Events as bytes, and the interfaces that the local and the replicated journal implement. Begin at
+ * {@code StreamStore}.
+ */
+package dev.troupe.journal.stream;
