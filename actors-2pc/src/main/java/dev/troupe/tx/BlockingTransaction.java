@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.Failures;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.client.Attempt;
 import dev.troupe.tx.client.BodyThreads;
@@ -46,7 +47,7 @@ public final class BlockingTransaction {
           try {
             return body.run(new BlockingTransaction(attempt, threads, limit));
           } catch (Exception e) {
-            throw new CompletionException(TxException.unwrap(e));
+            throw new CompletionException(Failures.cause(e));
           }
         });
   }

@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.net.Failures;
 import dev.troupe.replicated.index.FeedPage;
 import dev.troupe.tx.protocol.StoredChange;
 import dev.troupe.tx.site.Indexes;
@@ -81,7 +82,7 @@ public final class Feed<S> {
   }
 
   private static <T> Source<T, NotUsed> unwrapped(Source<T, NotUsed> source) {
-    return source.mapError(CompletionException.class, TxException::unwrap);
+    return source.mapError(CompletionException.class, Failures::cause);
   }
 
   private Source<FeedEntry<S>, NotUsed> read(Span whole) {

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.Failures;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.client.Attempt;
 import dev.troupe.tx.client.BodyThreads;
@@ -204,7 +205,7 @@ public final class Transactions {
     return (id, deadline) -> {
       Attempt attempt = new Attempt(calls, id, deadline, this::afterAMoment);
       return within(deadline, () -> body.apply(attempt), attempt::whyLate)
-          .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
+          .exceptionallyCompose(thrown -> attempt.fail(Failures.cause(thrown)))
           .thenCompose(
               value ->
                   attempt.commit(keyed.apply(value)).thenApply(left -> committed(id, value, left)))
@@ -350,7 +351,7 @@ public final class Transactions {
         .apply(id)
         .whenComplete(
             (result, failure) -> {
-              Throwable cause = TxException.unwrap(failure);
+              Throwable cause = Failures.cause(failure);
               Duration pause =
                   cause instanceof TxException refusal && refusal.passes() ? backoff(id) : null;
               if (pause != null && !setup.isOver(deadline - pause.toNanos())) {

@@ -83,16 +83,11 @@ public final class TxException extends RuntimeException {
     return reason;
   }
 
-  @InternalApi
-  public static Throwable unwrap(Throwable failure) {
-    return Failures.cause(failure);
-  }
-
   /** The failure and its causes as text for a message. A driver has the reason in the last. */
   @InternalApi
   public static String describe(Throwable failure) {
     StringBuilder text = new StringBuilder();
-    causes(unwrap(failure))
+    causes(Failures.cause(failure))
         .map(TxException::line)
         .forEach(
             line -> {

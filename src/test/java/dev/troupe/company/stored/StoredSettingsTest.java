@@ -74,6 +74,18 @@ class StoredSettingsTest {
     assertThatCode(() -> check(file)).doesNotThrowAnyException();
   }
 
+  /** Pekko loads such a class only when it starts the dispatcher, long after the check. */
+  @ParameterizedTest(name = "format {0}")
+  @MethodSource("formats")
+  void theClassesThatTheTemplateNamesKeepTheirNames(int format) throws IOException {
+    unpack(format);
+    Pattern name = Pattern.compile("= \"(dev\\.troupe\\.[\\w.]+)\"");
+    assertThat(name.matcher(Files.readString(top.resolve("up/troupe.conf"))).results())
+        .allSatisfy(
+            found ->
+                assertThatCode(() -> Class.forName(found.group(1))).doesNotThrowAnyException());
+  }
+
   @Test
   void theCheckRefusesAKeyThatIsGone() throws IOException {
     unpack(1);

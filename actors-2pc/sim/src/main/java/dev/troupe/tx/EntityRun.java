@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.net.Failures;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimSettings;
@@ -111,7 +112,7 @@ final class EntityRun<A> implements AutoCloseable {
               if (failure == null) {
                 hasSucceeded = true;
               } else {
-                failures.put(call.name(), TxException.unwrap(failure));
+                failures.put(call.name(), Failures.cause(failure));
               }
 
               return running.remove(node, operation);

@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.Failures;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxWorld.Sent;
 import dev.troupe.tx.protocol.TxMessage;
@@ -84,7 +85,7 @@ class EntitiesTest extends TxScene {
     world.sharding.moveAllTo(SimSharding.OUTDATED);
     var refused =
         run(tx -> change(tx, "e", debit))
-            .handle((state, failure) -> (TxException) TxException.unwrap(failure));
+            .handle((state, failure) -> (TxException) Failures.cause(failure));
     TxException failure = world.await(refused);
     assertThat(failure.reason()).isEqualTo(TxException.Reason.REFUSED);
     assertThat(failure.refusal(IllegalStateException.class).orElseThrow()).hasMessage("not enough");

@@ -1,5 +1,6 @@
 package dev.troupe.tx.client;
 
+import dev.troupe.net.Failures;
 import dev.troupe.tx.EntityStep;
 import dev.troupe.tx.HeuristicOutcome;
 import dev.troupe.tx.Page;
@@ -299,7 +300,7 @@ public final class Attempt implements Transaction {
 
   private void reportLost(Site site, IllegalStateException late, Throwable ofCommit) {
     if (ofCommit == null
-        || (TxException.unwrap(ofCommit) instanceof TxException typed
+        || (Failures.cause(ofCommit) instanceof TxException typed
             && typed.reason() == Reason.UNKNOWN_OUTCOME)) {
       String what = "a call of its body came too late for the commit, and is lost";
       HeuristicOutcome outcome =

@@ -1,6 +1,6 @@
 package dev.troupe.tx.client;
 
-import dev.troupe.tx.TxException;
+import dev.troupe.net.Failures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -98,7 +98,7 @@ final class BodyStage<T> extends CompletableFuture<T> {
 
   Optional<Throwable> failure() {
     return isCompletedExceptionally()
-        ? Optional.of(watch().handle((none, failure) -> TxException.unwrap(failure)).join())
+        ? Optional.of(watch().handle((none, failure) -> Failures.cause(failure)).join())
         : Optional.empty();
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.tx.client;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.troupe.net.Failures;
 import dev.troupe.tx.TxException;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.protocol.Payload;
@@ -38,7 +39,7 @@ public record IdempotencyKey(
 
   /** The body may have failed at what the key's first transaction has just committed. */
   private <T> CompletionStage<T> unlessCommitted(Throwable failure) {
-    return TxException.unwrap(failure) instanceof TxException known
+    return Failures.cause(failure) instanceof TxException known
             && (known.passes() || known.reason() == Reason.UNKNOWN_OUTCOME)
         ? failedFuture(failure)
         : recallOr(calls.wholeTime(), () -> failedFuture(failure));

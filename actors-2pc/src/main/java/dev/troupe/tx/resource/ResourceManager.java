@@ -1,6 +1,7 @@
 package dev.troupe.tx.resource;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.Failures;
 import dev.troupe.tx.HeuristicOutcome;
 import dev.troupe.tx.Resolution;
 import dev.troupe.tx.Resource;
@@ -160,7 +161,7 @@ public final class ResourceManager {
       scanning = false;
       complain("recover", recovered.failure());
       Reason reason =
-          TxException.unwrap(recovered.failure()) instanceof TxException typed
+          Failures.cause(recovered.failure()) instanceof TxException typed
               ? typed.reason()
               : Reason.UNAVAILABLE;
       String why = self.name() + " takes no work: " + TxException.describe(recovered.failure());

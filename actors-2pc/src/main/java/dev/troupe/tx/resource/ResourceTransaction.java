@@ -1,6 +1,7 @@
 package dev.troupe.tx.resource;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.Failures;
 import dev.troupe.net.ResendBackoff;
 import dev.troupe.tx.HeuristicOutcome;
 import dev.troupe.tx.Resolution;
@@ -155,7 +156,7 @@ abstract sealed class ResourceTransaction {
       }
       String cause = failure == null ? "" : ": " + TxException.describe(failure);
       boolean passes =
-          TxException.unwrap(failure) instanceof TxException typed && typed.reason().passes();
+          Failures.cause(failure) instanceof TxException typed && typed.reason().passes();
       me.ended.add(
           id,
           new Refused(
@@ -253,7 +254,7 @@ abstract sealed class ResourceTransaction {
       calling = false;
       if (failure == null) {
         return onSuccess(value);
-      } else if (TxException.unwrap(failure) instanceof HeuristicException other) {
+      } else if (Failures.cause(failure) instanceof HeuristicException other) {
         return heuristic(this instanceof Committing, other.getMessage());
       }
       me.complain("end " + id, failure);

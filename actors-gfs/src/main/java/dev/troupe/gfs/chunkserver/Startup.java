@@ -79,7 +79,7 @@ public record Startup(
       BiConsumer<T, Throwable> then) {
     context.pipeToSelf(
         CompletableFuture.supplyAsync(() -> call(work), executor),
-        (value, failure) -> new Continue(() -> then.accept(value, cause(failure))));
+        (value, failure) -> new Continue(() -> then.accept(value, Failures.cause(failure))));
   }
 
   private static <T> T call(Callable<T> work) {
@@ -88,10 +88,6 @@ public record Startup(
     } catch (Exception failure) {
       throw new CompletionException(failure);
     }
-  }
-
-  private static Throwable cause(Throwable failure) {
-    return Failures.cause(failure);
   }
 
   /** Looks at the disks; until it has, nobody gets an answer. */
