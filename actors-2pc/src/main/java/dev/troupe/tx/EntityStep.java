@@ -28,6 +28,8 @@ public record EntityStep<S>(Entities<S, ?> rules, Site entity, String entityId, 
   }
 
   /**
+   * Takes the step at the entity.
+   *
    * @param send gives the entity a change, or else the state after it
    */
   public CompletableFuture<Result<S>> run(

@@ -15,6 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 @SuppressWarnings("ArrayRecordComponent") // Six copies of the log share these bytes.
 public record Change(long page, boolean whole, byte[] runs) {
+  @SuppressWarnings("MutablePublicArray") // Nobody changes it.
   public static final byte[] ZEROS = new byte[PAGE_BYTES];
 
   private static final int RUN_HEADER = 2 * Short.BYTES;

@@ -120,6 +120,8 @@ public final class Manager extends GuardedMaster<ManagerInput, Event, Configurat
   }
 
   /**
+   * Creates the actor.
+   *
    * @param isSuspected the hint of the cluster's failure detector, which only keeps a removed node
    *     out for longer
    * @param expectedNodes how many should ask for leases when the cluster is founded

@@ -32,6 +32,8 @@ public final class GroupIdRules {
   private GroupIdRules() {}
 
   /**
+   * Judges a message by its sender's group id.
+   *
    * @param heard the id that the sender knows
    */
   public static Verdict onMessage(RaftState state, long heard, RaftMessage message) {

@@ -29,9 +29,11 @@ import java.util.function.Consumer;
  */
 public final class ZooKeeperMachine implements StateMachine {
   /** Asks for the tree's zxid, as eight bytes. */
+  @SuppressWarnings("MutablePublicArray") // Nobody changes it.
   public static final byte[] ZXID_QUERY = {0};
 
   /** Asks for a list of {@link SessionInfo}. */
+  @SuppressWarnings("MutablePublicArray") // Nobody changes it.
   public static final byte[] SESSIONS_QUERY = {1};
 
   /** Ticks also come for TTLs, and in bursts. All sessions are looked at only once in so long. */

@@ -159,6 +159,8 @@ public final class PackedTable {
   }
 
   /**
+   * Returns the table with one row put or removed.
+   *
    * @param value null to remove the row
    */
   public PackedTable with(long number, byte[] name, byte[] value) {
