@@ -106,17 +106,21 @@ final class EverydayCommand extends ReportingCommand {
     StringBuilder memory = new StringBuilder();
     for (int run = 0; run < runs; run++) {
       for (Checkout checkout : all) {
- EverydayTurn turn = new EverydayTurn(
-                    new Deployment(checkout.launcher(), roundTrip.deployment().roundTrip()),
-                    plan,
-                    reporting.data(NAME),
-                    (work, stint) -> {
-                      stints.add(work, checkout.name(), stint);
-                      reporting.progress(
-                          "%s, %s: %.2f ms".formatted(checkout.name(), work.name(), 1_000 / stint.perSecond()));
-                    });
+        EverydayTurn turn =
+            new EverydayTurn(
+                new Deployment(checkout.launcher(), roundTrip.deployment().roundTrip()),
+                plan,
+                reporting.data(NAME),
+                (work, stint) -> {
+                  stints.add(work, checkout.name(), stint);
+                  reporting.progress(
+                      "%s, %s: %.2f ms"
+                          .formatted(checkout.name(), work.name(), 1_000 / stint.perSecond()));
+                });
         if (!onlyCalls) {
-          memory.append("%n%s: an idle node has %s MB resident".formatted(checkout.name(), turn.withDefaultRoles() / 1_000_000));
+          memory.append(
+              "%n%s: an idle node has %s MB resident"
+                  .formatted(checkout.name(), turn.withDefaultRoles() / 1_000_000));
         }
         if (calls > 0) {
           turn.withAllRoles();
@@ -127,8 +131,20 @@ final class EverydayCommand extends ReportingCommand {
         NAME,
         EverydayTable.of(stints, all.stream().map(Checkout::name).toList()) + memory,
         Map.of(
-            "beside", beside == null ? "" : beside, "files", files, "calls", calls, "rest", rest, "idle", idle, "kills",
-            kills, "runs", runs),
+            "beside",
+            beside == null ? "" : beside,
+            "files",
+            files,
+            "calls",
+            calls,
+            "rest",
+            rest,
+            "idle",
+            idle,
+            "kills",
+            kills,
+            "runs",
+            runs),
         stints.summary(),
         stints.samples());
     return 0;

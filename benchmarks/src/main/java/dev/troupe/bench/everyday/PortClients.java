@@ -88,6 +88,7 @@ record PortClients(Place node, Optional<Login> login) {
     return node.host() + ":" + node.port(port);
   }
 
+  @SuppressWarnings("deprecation") // Jedis' newer options take no SSLContext.
   Client redis() {
     var config =
         DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(LIMIT_MILLIS);
