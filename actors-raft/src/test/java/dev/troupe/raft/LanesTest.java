@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.lane.LaneHello;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.log.SnapshotMeta;
 import dev.troupe.raft.protocol.RaftMessage;
 import dev.troupe.raft.protocol.RaftMessage.TimeoutNow;
 import dev.troupe.testing.Await;
-import dev.troupe.testing.OtherAccount;
 import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +21,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -152,30 +150,22 @@ class LanesTest {
 
   /** Where a node listened, somebody else may listen by now. */
   @Test
-  void whoLooksForSomebodyElseIsNotTaken() throws Exception {
+  void anotherNodeAtTheKnownPortGetsNothing() throws Exception {
     Node a = start();
-    try (Socket caller = call(a)) {
-      LaneHello hello = new LaneHello("pekko://lanes@127.0.0.1:1", "pekko://lanes@127.0.0.1:2");
-      write(caller, hello);
-      assertThat(caller.getInputStream().read()).as("closed").isEqualTo(-1);
-    }
+    Node b = start();
+    String gone = "pekko://lanes@127.0.0.1:" + FreePorts.one();
+    a.lanes().send(gone, NAME, message(1));
+    ActorRefResolver.get(a.system())
+        .resolveActorRef(a.address() + "/system/raft-connections")
+        .tell(new Lanes.Here(gone, "127.0.0.1", b.lanes().port()));
+    awaitLane(a, b.address());
+
+    assertThat(a.lanes().send(gone, NAME, message(1))).isFalse();
+    b.inbox().expectMessage(LIMIT, message(0));
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void anotherAccountIsGreetedOnlyIfItIsListed(boolean listed) throws Exception {
-    OtherAccount.assume();
-    Node a = start(0, listed ? "troupe.allowed-accounts = [65534]" : "");
-    String hello =
-        new LaneHello("pekko://lanes@127.0.0.1:1", a.address())
-            .encode(io.netty.buffer.UnpooledByteBufAllocator.DEFAULT)
-            .toString(StandardCharsets.ISO_8859_1);
-    String answer = OtherAccount.exchange("127.0.0.1", a.lanes().port(), hello);
-    assertThat(answer.contains("TROUPE")).isEqualTo(listed);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5})
+  @ValueSource(ints = {1, 2})
   void garbageEndsItsOwnConnectionAlone(int seed) throws Exception {
     Node a = start();
     Node b = start();
@@ -183,10 +173,7 @@ class LanesTest {
     byte[] garbage = new byte[300_000];
     new SplittableRandom(seed).nextBytes(garbage);
     try (Socket caller = call(b)) {
-      if (seed > 2) { // after a hello that is right
-        write(caller, new LaneHello("pekko://lanes@127.0.0.1:1", b.address()));
-        assertThat(caller.getInputStream().read()).isNotNegative();
-      }
+
       garbage[0] = (byte) (seed % 2 == 0 ? 0x7F : 0); // a length beyond all bounds, or a fair one
       garbage[1] = 0;
       writeAll(caller, garbage);
@@ -248,13 +235,6 @@ class LanesTest {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.lanes().port());
     socket.setSoTimeout((int) LIMIT.toMillis());
     return socket;
-  }
-
-  private static void write(Socket socket, LaneHello hello) throws IOException {
-    var frame = hello.encode(io.netty.buffer.UnpooledByteBufAllocator.DEFAULT);
-    byte[] bytes = new byte[frame.readableBytes()];
-    frame.readBytes(bytes).release();
-    writeAll(socket, bytes);
   }
 
   private static void writeAll(Socket socket, byte[] bytes) throws IOException {

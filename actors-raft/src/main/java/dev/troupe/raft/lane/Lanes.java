@@ -1,37 +1,32 @@
 package dev.troupe.raft.lane;
 
-import dev.troupe.kryo.KryoCodec;
+import com.typesafe.config.Config;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.LinkConditions;
+import dev.troupe.net.Address;
+import dev.troupe.net.DataLane;
+import dev.troupe.net.LaneSettings;
 import dev.troupe.raft.version.ClusterVersion;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.Channel;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.annotation.InternalApi;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A TCP connection from each node to each other one for the messages of Raft alone. Where a node
- * listens is asked, and answered, over Pekko's remoting, which also carries what comes up before a
- * lane is up, or while it is lost: so messages may overtake each other, or come twice or never, as
- * in any network.
+ * Raft's direct connections: a {@link DataLane} for its messages alone, on the members' {@link
+ * NodeLoop}, so that a message is handled on the thread that has read it.
  *
- * <p>Members and lanes share the thread of the {@link NodeLoop}: a message is handled where it was
- * read, and what comes of it is written there. Where Artery has TLS, so has each lane ({@link
- * LaneTls}).
+ * <p>Nodes ask each other over Pekko's remoting where they listen. The remoting also carries all
+ * messages while there is no connection, so messages may overtake each other.
  */
 @InternalApi
 public final class Lanes {
@@ -39,45 +34,64 @@ public final class Lanes {
   /** What nodes say to each other about lanes. */
   public sealed interface Message extends KryoMessage {}
 
-  /**
-   * Asks where a node takes lanes.
-   *
-   * @param from the address of who asks
-   */
+  /** Asks where a node listens, for the ActorSystem at this address. */
   public record Where(String from) implements Message {}
 
-  /** The node {@code at} this address takes them there. */
+  /** The ActorSystem {@code at} this address listens there. */
   public record Here(String at, String host, int port) implements Message {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
-  private static final String NAME = "raft-lanes";
+  /** A node of 0.6 has another name, and other frames. The two use only the remoting. */
+  private static final String NAME = "raft-connections";
 
-  private final LaneSettings settings;
-  private final NodeLoop node;
-  private final KryoCodec codec;
+  private static final String ARTERY = "pekko.remote.artery.";
+  private static final long SEEK_AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long MAX_BYTES = 1 << 30;
+
+  private final DataLane lane;
   private final ActorRefResolver resolver;
-  private final Executor blocking;
   private final String self;
-  private final LaneDoor door;
-  private final Map<String, LanePeer> peers = new ConcurrentHashMap<>();
-  private volatile Names names = new Names(prefix(ClusterVersion.OF_PROGRAM));
+  private final Map<String, Address> places = new ConcurrentHashMap<>();
+  private final Map<String, Long> soughtAt = new ConcurrentHashMap<>();
+  private volatile String prefix = prefix(ClusterVersion.OF_PROGRAM);
 
-  private Lanes(ActorSystem<?> system, LaneSettings settings) {
-    this.settings = settings;
-    this.node = NodeLoop.of(system);
-    this.codec = KryoCodec.of(system.classicSystem());
+  private Lanes(ActorSystem<?> system, LaneLimits limits, String host) {
+    Config config = system.settings().config();
+    String bindHost = config.getString(ARTERY + "bind.hostname");
+    long frame = Math.min(MAX_BYTES, config.getBytes(ARTERY + "advanced.maximum-frame-size"));
+    NodeLoop node = NodeLoop.of(system);
     this.resolver = ActorRefResolver.get(system);
-    this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.self = system.address().toString();
-    this.door = new LaneDoor(node, codec, settings, self, LinkConditions.of(system));
-    system.systemActorOf(directory(), NAME, Props.empty());
-    org.apache.pekko.actor.ActorSystem classic = system.classicSystem();
-    classic.registerOnTermination(door::close);
+    this.lane =
+        DataLane.besideRemoting(
+            system,
+            new LaneSettings.Listen(bindHost.isEmpty() ? host : bindHost, host, limits.port()),
+            Map.of(
+                "max-message-bytes", frame,
+                "max-waiting-bytes", Math.min(MAX_BYTES, Math.max(frame, limits.maxWaitingBytes())),
+                "silent-after", Math.min(3_600_000, Math.max(1_000, limits.deadAfter().toMillis())),
+                "allowed-networks", List.of()),
+            node.loops(),
+            node.channel());
+    system.systemActorOf(directory(host), NAME, Props.empty());
+    system.classicSystem().registerOnTermination(lane::close);
   }
 
-  /** Those of a system that talks to others and may have them. */
-  public static Optional<Lanes> of(ActorSystem<?> system, LaneLimits settings) {
-    return LaneSettings.of(settings, system).map(all -> new Lanes(system, all));
+  /**
+   * Empty if there are to be no direct connections. A test that cuts Artery's links means to cut
+   * all, and only Troupe's test kit can cut these too.
+   */
+  public static Optional<Lanes> of(ActorSystem<?> system, LaneLimits limits) {
+    Config config = system.settings().config();
+    return system
+        .address()
+        .getHost()
+        .filter(
+            host ->
+                limits.enabled()
+                    && Set.of("tcp", "tls-tcp").contains(config.getString(ARTERY + "transport"))
+                    && (!config.getBoolean(ARTERY + "advanced.test-mode")
+                        || LinkConditions.of(system).isPresent()))
+        .map(host -> new Lanes(system, limits, host));
   }
 
   /** To be called once for an actor system with members: ends its thread with the system. */
@@ -86,116 +100,77 @@ public final class Lanes {
     classic.registerOnTermination(() -> NodeLoop.end(classic.settings()));
   }
 
-  private Behavior<Message> directory() {
-    return Behaviors.receive(Message.class)
-        .onMessage(
-            Where.class,
-            ask -> {
-              directoryOf(ask.from()).tell(new Here(self, settings.host(), door.port()));
-              return Behaviors.same();
-            })
-        .onMessage(
-            Here.class,
-            here -> {
-              LanePeer peer = peers.get(here.at()); // nobody else was asked for
-              if (peer != null) {
-                peer.isAt(here.host(), here.port());
-              }
-              return Behaviors.same();
-            })
-        .build();
+  private Behavior<Message> directory(String host) {
+    return Behaviors.receiveMessage(
+        message -> {
+          if (message instanceof Where ask) {
+            directoryOf(ask.from()).tell(new Here(self, host, lane.port()));
+          } else if (message instanceof Here here && soughtAt.containsKey(here.at())) {
+            places.put(here.at(), new Address(here.at(), here.host(), here.port(), NAME));
+            connect(here.at());
+          }
+          return Behaviors.same();
+        });
   }
 
   private ActorRef<Message> directoryOf(String address) {
     return resolver.resolveActorRef(address + "/system/" + NAME);
   }
 
-  /**
-   * Messages that others send to this name go there from now on.
-   *
-   * @param name at most 253 characters, of ASCII
-   */
+  /** Messages that others send to this name, of at most 253 characters, go there from now on. */
   public void register(String name, ActorRef<Object> receiver) {
-    ClusterVersion.ADDRESSABLE.forEach(program -> door.register(prefix(program) + name, receiver));
+    ClusterVersion.ADDRESSABLE.forEach(
+        program -> lane.register(prefix(program) + name, Object.class, receiver));
   }
 
   /** From now on names the receivers so that no program before this one finds any. */
   public void fence(int program) {
-    names = new Names(prefix(program));
+    prefix = prefix(program);
   }
 
   private static String prefix(int program) {
     return program == ClusterVersion.OF_PROGRAM ? program + "/" : "/";
   }
 
-  /** Where this node takes lanes. */
   public int port() {
-    return door.port();
+    return lane.port();
   }
 
-  /** The other node is connected. */
   public boolean isUp(String address) {
-    LanePeer peer = peers.get(address);
-    return peer != null && peer.channel() != null;
+    Address place = places.get(address);
+    return place != null && lane.isConnected(place);
   }
 
   /**
-   * Sends; never waits. False if there is no lane to that node, which is looked for then. Where
-   * more than {@code max-waiting-bytes} wait to be sent the message is lost.
+   * Sends without waiting. The message is lost if {@code max-waiting-bytes} wait already.
+   *
+   * @return false if there is no connection to that node, which is then looked for
    */
   public boolean send(String address, String receiver, Object message) {
-    LanePeer peer =
-        peers.computeIfAbsent(address, to -> new LanePeer(node, settings, blocking, self, to));
-    Channel channel = peer.channel();
-    if (channel == null) {
-      if (peer.seek()) {
-        directoryOf(address).tell(new Where(self));
-      }
+    if (!isUp(address)) {
+      seek(address);
       return false;
     }
-    if (channel.isWritable()) {
-      write(channel, receiver, message);
-    }
+    lane.send(places.get(address).of(prefix + receiver), (KryoMessage) message);
     return true;
   }
 
-  private void write(Channel channel, String receiver, Object message) {
-    ByteBuf frame = encode(channel.alloc(), receiver, message);
-    if (frame.readableBytes() > settings.maxFrameBytes()) { // the other side would close the lane
-      frame.release();
-      LOG.error(
-          "a {} is lost: it is larger than pekko.remote.artery.advanced.maximum-frame-size = {}",
-          message.getClass().getSimpleName(),
-          settings.maxFrameBytes());
-    } else {
-      channel.writeAndFlush(frame, channel.voidPromise());
+  /** Also tries the node's last place, since the remoting may still be cut off. */
+  private void seek(String address) {
+    long now = System.nanoTime();
+    Long last = soughtAt.get(address);
+    if (last == null || now - last >= SEEK_AGAIN_NANOS) {
+      soughtAt.put(address, now);
+      directoryOf(address).tell(new Where(self));
+      connect(address);
     }
   }
 
-  private ByteBuf encode(ByteBufAllocator alloc, String receiver, Object message) {
-    byte[] name = names.of(receiver);
-    return codec.write(
-        message,
-        (body, bodyLength) -> {
-          int length = 1 + name.length + bodyLength;
-          return alloc
-              .buffer(Integer.BYTES + length)
-              .writeInt(length)
-              .writeByte(name.length)
-              .writeBytes(name)
-              .writeBytes(body, 0, bodyLength);
-        });
-  }
-
-  /** The receivers' names as frames have them. */
-  private record Names(String prefix, Map<String, byte[]> encoded) {
-    Names(String prefix) {
-      this(prefix, new ConcurrentHashMap<>());
-    }
-
-    byte[] of(String receiver) {
-      return encoded.computeIfAbsent(
-          receiver, it -> (prefix + it).getBytes(StandardCharsets.US_ASCII));
+  /** A lane connects when it has a message. This one has no receiver. */
+  private void connect(String address) {
+    Address place = places.get(address);
+    if (place != null) {
+      lane.send(place, new Where(self));
     }
   }
 }

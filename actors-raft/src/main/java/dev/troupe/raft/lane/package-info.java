@@ -1,2 +1,5 @@
-/** Connections of their own between nodes, and the thread on which members and they run. */
+/**
+ * Raft's direct connections, the thread on which its members run, and the repair of Artery's
+ * connections. Begin at {@code Lanes} and {@code NodeLoop}.
+ */
 package dev.troupe.raft.lane;

@@ -8,8 +8,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.FreePorts;
 import dev.troupe.testkit.process.TcpRelay;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,31 +98,6 @@ class DeadLinksTest {
   /** Whoever sends looks for a lane. */
   private static boolean isUp(Lanes from, String to) {
     return from.isUp(to) || from.send(to, "nobody", new Lanes.Where("here"));
-  }
-
-  /** Greets, and gives the first sign of life, as a lane does. */
-  private static Socket call(Lanes lanes, ActorSystem<?> system) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), lanes.port());
-    socket.setSoTimeout((int) LIMIT.toMillis());
-    write(
-        socket,
-        new LaneHello("pekko://links@127.0.0.1:1", system.address().toString())
-            .encode(UnpooledByteBufAllocator.DEFAULT));
-    write(socket, LaneSigns.ofLife(UnpooledByteBufAllocator.DEFAULT));
-    return socket;
-  }
-
-  private static void write(Socket socket, ByteBuf frame) throws IOException {
-    frame.readBytes(socket.getOutputStream(), frame.readableBytes());
-    frame.release();
-  }
-
-  @Test
-  void whoGaveSignsOfLifeAndGivesNoneAnyMoreIsClosed() throws Exception {
-    ActorSystem<?> system = start("127.0.0.1", 0, 0);
-    try (Socket caller = call(lanes(system, 0), system)) {
-      assertThat(caller.getInputStream().readAllBytes()).as("until its end").isNotEmpty();
-    }
   }
 
   /** Remoting speaks to somebody who takes connections, and never answers. */

@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.Address;
+import dev.troupe.net.DataLane;
+import dev.troupe.net.LaneSettings;
 import dev.troupe.raft.RaftSettings;
 import dev.troupe.testing.Await;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +63,7 @@ class LaneTlsTest {
     void call(String other, int port) {
       lanes.send(other, NAME, MESSAGE);
       ActorRefResolver.get(system)
-          .resolveActorRef(address() + "/system/raft-lanes")
+          .resolveActorRef(address() + "/system/raft-connections")
           .tell(new Lanes.Here(other, "127.0.0.1", port));
     }
   }
@@ -136,18 +135,14 @@ class LaneTlsTest {
   }
 
   @Test
-  void aPlainHelloIsNotAnswered() throws IOException {
+  void aCallerWithoutTlsGetsNoLane() {
     Node a = start();
-    ByteBuf hello =
-        new LaneHello("pekko://tls@127.0.0.1:1", a.address())
-            .encode(UnpooledByteBufAllocator.DEFAULT);
-    try (Socket caller = new Socket(InetAddress.getLoopbackAddress(), a.lanes().port())) {
-      caller.setSoTimeout((int) LIMIT.toMillis());
-      caller.getOutputStream().write(ByteBufUtil.getBytes(hello));
-      byte[] untilClosed = caller.getInputStream().readAllBytes();
-      assertThat(new String(untilClosed, StandardCharsets.ISO_8859_1)).doesNotContain("TROUPE");
-    } finally {
-      hello.release();
+    try (DataLane plain = DataLane.open(a.system(), LaneSettings.client("plain"))) {
+      Address door = new Address(a.address(), "127.0.0.1", a.lanes().port(), "/" + NAME);
+      plain.send(door, new Lanes.Where("plain"));
+
+      a.inbox().expectNoMessage(Duration.ofSeconds(1));
+      assertThat(plain.isConnected(door)).isFalse();
     }
   }
 

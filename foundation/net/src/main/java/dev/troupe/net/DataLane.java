@@ -1,18 +1,23 @@
 package dev.troupe.net;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.LinkConditions;
 import dev.troupe.net.audit.Audit;
+import dev.troupe.net.port.Loops;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.ReferenceCounted;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,7 +43,7 @@ public final class DataLane implements Network, AutoCloseable {
 
   private final LaneLimits limits;
   private final long maxWaitingBytes; // for all processes together
-  private final Optional<LaneTls> tls;
+  private final Optional<ConnectionTls> tls;
   private final FrameBuffers buffers = new FrameBuffers();
   private final LaneMessages messages;
   private final LaneReceivers receivers = new LaneReceivers();
@@ -54,21 +59,26 @@ public final class DataLane implements Network, AutoCloseable {
   private final Audit audit;
   private volatile boolean closed;
 
-  private DataLane(ActorSystem<?> system, LaneSettings settings) {
+  private DataLane(
+      ActorSystem<?> system,
+      LaneSettings settings,
+      LaneLimits limits,
+      Optional<ConnectionTls> tls,
+      Loops loops,
+      Class<? extends Channel> socket) {
     audit = Audit.get(system);
-    limits = LaneLimits.of(system.settings().config());
+    this.limits = limits;
     maxWaitingBytes =
         Math.max(limits.maxWaitingBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
-    tls =
-        settings
-            .tls()
-            .map(files -> new LaneTls(system.classicSystem(), files, limits.connectWithin()));
+    this.tls = tls;
     messages = new LaneMessages(KryoCodec.of(system), buffers, limits.maxMessageBytes());
     conditions = LinkConditions.of(system);
-    conditions.ifPresent(test -> test.speaksAs(settings.name()));
+
     scheduler = system.scheduler();
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-    sockets = new LaneSockets(limits, tls, calling -> new LaneConnection(this, buffers, calling));
+    sockets =
+        new LaneSockets(
+            limits, tls, loops, socket, calling -> new LaneConnection(this, buffers, calling));
     self =
         settings
             .listen()
@@ -89,11 +99,58 @@ public final class DataLane implements Network, AutoCloseable {
    * @throws RuntimeException if the files for TLS cannot be used
    */
   public static DataLane open(ActorSystem<?> system, LaneSettings settings) {
-    DataLane lane = new DataLane(system, settings);
+    LaneLimits limits = LaneLimits.of(system.settings().config());
+    Optional<ConnectionTls> tls =
+        settings
+            .tls()
+            .map(files -> new LaneTls(system.classicSystem(), files, limits.connectWithin()));
+    LinkConditions.of(system).ifPresent(test -> test.speaksAs(settings.name()));
+    DataLane lane =
+        new DataLane(
+            system,
+            settings,
+            limits,
+            tls,
+            Loops.nio("troupe-net", limits.threads()),
+            NioSocketChannel.class);
     if (lane.self.listens()) {
       lane.audit.findClientsBy(lane::remoteAddress);
     }
     return lane;
+  }
+
+  /**
+   * Opens a lane that has the name and the TLS of the system's remoting, on the caller's threads.
+   *
+   * @param limits in the place of those in {@code troupe.net}
+   * @param socket the kind of connection that these threads serve
+   */
+  @InternalApi
+  public static DataLane besideRemoting(
+      ActorSystem<?> system,
+      LaneSettings.Listen at,
+      Map<String, ?> limits,
+      Loops loops,
+      Class<? extends Channel> socket) {
+    Config config =
+        ConfigFactory.parseMap(limits)
+            .atPath(LaneLimits.PATH)
+            .withFallback(system.settings().config());
+    Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    return new DataLane(
+        system,
+        new LaneSettings(system.address().toString(), Optional.of(at)),
+        LaneLimits.of(config),
+        RemotingTls.of(system.classicSystem(), blocking, at),
+        loops,
+        socket);
+  }
+
+  /** Whether a message to that process would leave at once. */
+  @InternalApi
+  public boolean isConnected(Address process) {
+    LaneLink link = links.get(LanePeer.of(process));
+    return link != null && link.isUp();
   }
 
   /** Where others connect; 0 if they cannot. */
@@ -291,7 +348,7 @@ public final class DataLane implements Network, AutoCloseable {
     return meter;
   }
 
-  Optional<LaneTls> tls() {
+  Optional<ConnectionTls> tls() {
     return tls;
   }
 

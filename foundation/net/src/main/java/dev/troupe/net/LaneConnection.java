@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,6 +115,13 @@ final class LaneConnection extends FrameReader {
   }
 
   private void greet(ChannelHandlerContext context, ByteBuf frame) {
+    Optional<LanePeer> peer = Optional.ofNullable(called).map(LaneLink::peer);
+    Optional<Throwable> objection =
+        lane.tls().flatMap(tls -> tls.objection(context.channel(), peer));
+    if (objection.isPresent()) {
+      refuse(context, objection.get().toString());
+      return;
+    }
     LaneHello hello = LaneHello.decode(frame).orElse(null);
     if (hello == null) {
       refuse(context, "it speaks another language");

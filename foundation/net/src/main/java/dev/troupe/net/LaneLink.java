@@ -62,6 +62,10 @@ final class LaneLink {
         && (other.getAddress().isLoopbackAddress() || other.getAddress().equals(own.getAddress()));
   }
 
+  synchronized boolean isUp() {
+    return !channels.isEmpty();
+  }
+
   boolean isFull() {
     return waitingBytes.get() >= lane.limits().maxWaitingBytes();
   }

@@ -27,24 +27,30 @@ final class LaneSockets {
   private static final long MAX_CONNECT_MILLIS = 2_000;
 
   private final LaneLimits limits;
-  private final Optional<LaneTls> tls;
+  private final Optional<ConnectionTls> tls;
   private final Function<LaneLink, LaneConnection> connections;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Loops loops;
+  private final Class<? extends Channel> socket;
   private volatile Channel listening; // null if nothing does
 
   /**
-   * Starts the threads.
+   * Opens no socket yet.
    *
    * @param connections what handles a connection; given the link that calls, or null if another
    *     process does
    */
   LaneSockets(
-      LaneLimits limits, Optional<LaneTls> tls, Function<LaneLink, LaneConnection> connections) {
+      LaneLimits limits,
+      Optional<ConnectionTls> tls,
+      Loops loops,
+      Class<? extends Channel> socket,
+      Function<LaneLink, LaneConnection> connections) {
     this.limits = limits;
     this.tls = tls;
     this.connections = connections;
-    this.loops = Loops.nio("troupe-net", limits.threads());
+    this.loops = loops;
+    this.socket = socket;
   }
 
   /**
@@ -80,7 +86,7 @@ final class LaneSockets {
   void connect(LaneLink link) {
     new Bootstrap()
         .group(loops.group())
-        .channel(NioSocketChannel.class)
+        .channel(socket)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis())
         .handler(pipeline(link))
@@ -105,7 +111,9 @@ final class LaneSockets {
         ChannelPipeline pipeline = channel.pipeline();
         LaneConnection connection = connections.apply(calling);
         if (tls.isEmpty()) {
-          channel.config().setRecvByteBufAllocator(connection.readingInPlace());
+          if (channel instanceof NioSocketChannel) {
+            channel.config().setRecvByteBufAllocator(connection.readingInPlace());
+          }
         } else if (calling != null) {
           pipeline.addLast(tls.get().calling(calling.peer(), channel.alloc()));
         } else {
@@ -129,9 +137,6 @@ final class LaneSockets {
       listening.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
     }
     open.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
-    loops
-        .group()
-        .shutdownGracefully(0, 1, TimeUnit.SECONDS)
-        .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
+    loops.end().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
   }
 }

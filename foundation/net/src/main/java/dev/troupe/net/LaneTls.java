@@ -22,7 +22,7 @@ import org.apache.pekko.actor.ActorSystem;
  * BoringSSL verifies no signature of Ed25519 or P-521, so a peer whose handshake has failed gets
  * Java's engine from its link's next attempt on.
  */
-final class LaneTls {
+final class LaneTls implements ConnectionTls {
 
   private static final int MAX_PEERS = 10_000;
 
@@ -50,8 +50,8 @@ final class LaneTls {
     this.limit = limit;
   }
 
-  /** For a connection that this side makes. */
-  SslHandler calling(LanePeer peer, ByteBufAllocator buffers) {
+  @Override
+  public SslHandler calling(LanePeer peer, ByteBufAllocator buffers) {
     // No host name: a peer is known by its certificate, wherever it is reached.
     return handler(
         peer.host() + ":" + peer.port(),
@@ -60,8 +60,8 @@ final class LaneTls {
         () -> engines.createClientSSLEngine("", 0));
   }
 
-  /** For a connection that has come in. */
-  SslHandler answering(InetAddress peer, ByteBufAllocator buffers) {
+  @Override
+  public SslHandler answering(InetAddress peer, ByteBufAllocator buffers) {
     return handler(
         peer.getHostAddress(), callee, buffers, () -> engines.createServerSSLEngine("", 0));
   }

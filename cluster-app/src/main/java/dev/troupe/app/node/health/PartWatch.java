@@ -23,7 +23,7 @@ public final class PartWatch {
           "cluster-formation",
           "cluster-directory",
           "raft-watcher",
-          "raft-lanes",
+          "raft-connections",
           "raft-remoting-watch");
 
   private static final Duration LOOKUP_LIMIT = Duration.ofMinutes(1);

@@ -1,11 +1,13 @@
-package dev.troupe.raft.lane;
+package dev.troupe.net;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
@@ -16,30 +18,32 @@ import scala.jdk.javaapi.OptionConverters;
 import scala.reflect.ClassTag$;
 
 /**
- * TLS for lanes, from the provider of engines that Pekko's remoting has: on a node of cluster-app
- * that is actors-net's {@code MutualTls}. So a lane has the same files and ciphers as Artery, and
- * takes exactly the peers that Artery takes.
+ * TLS from the provider of engines that Pekko's remoting has. So a lane takes exactly the peers
+ * that Artery takes.
  */
-final class LaneTls {
+final class RemotingTls implements ConnectionTls {
 
   private static final String ARTERY = "pekko.remote.artery.";
 
   private final SSLEngineProvider engines;
   private final Executor handshakes;
+  private final LaneSettings.Listen self;
 
-  private LaneTls(SSLEngineProvider engines, Executor handshakes) {
+  private RemotingTls(SSLEngineProvider engines, Executor handshakes, LaneSettings.Listen self) {
     this.engines = engines;
     this.handshakes = handshakes;
+    this.self = self;
   }
 
   /**
    * Empty if the system's remoting has no TLS.
    *
-   * @param handshakes signs and checks certificates, which takes too long for the members' thread
+   * @param handshakes signs and checks certificates, which takes too long for a socket's thread
    */
-  static Optional<LaneTls> of(ActorSystem system, Executor handshakes) {
+  static Optional<ConnectionTls> of(
+      ActorSystem system, Executor handshakes, LaneSettings.Listen self) {
     return system.settings().config().getString(ARTERY + "transport").equals("tls-tcp")
-        ? Optional.of(new LaneTls(provider(system), handshakes))
+        ? Optional.of(new RemotingTls(provider(system), handshakes, self))
         : Optional.empty();
   }
 
@@ -66,31 +70,23 @@ final class LaneTls {
         .get();
   }
 
-  /** Secures a new connection to this host and port. */
-  void call(Channel channel, String host, int port) {
-    channel
-        .pipeline()
-        .addFirst(new SslHandler(engines.createClientSSLEngine(host, port), handshakes));
+  @Override
+  public SslHandler calling(LanePeer peer, ByteBufAllocator buffers) {
+    return new SslHandler(engines.createClientSSLEngine(peer.host(), peer.port()), handshakes);
   }
 
-  /** Secures a new connection that has come in at this host and port. */
-  void answer(Channel channel, String host, int port) {
-    channel
-        .pipeline()
-        .addFirst(new SslHandler(engines.createServerSSLEngine(host, port), handshakes));
+  @Override
+  public SslHandler answering(InetAddress peer, ByteBufAllocator buffers) {
+    return new SslHandler(engines.createServerSSLEngine(self.bindHost(), self.port()), handshakes);
   }
 
-  /**
-   * Why the other side is not taken, if it is not. Some providers look at its certificate only
-   * after the handshake, so ask this before you believe the first frame.
-   *
-   * @param host as the connection was secured with
-   */
-  Optional<Throwable> objection(Channel channel, String host) {
-    SSLEngine engine = channel.pipeline().get(SslHandler.class).engine();
+  /** Some providers look at the certificate only after the handshake. */
+  @Override
+  public Optional<Throwable> objection(Channel channel, Optional<LanePeer> called) {
+    SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
     return OptionConverters.toJava(
-        engine.getUseClientMode()
-            ? engines.verifyClientSession(host, engine.getSession())
-            : engines.verifyServerSession(host, engine.getSession()));
+        called.isPresent()
+            ? engines.verifyClientSession(called.get().host(), session)
+            : engines.verifyServerSession(self.bindHost(), session));
   }
 }
