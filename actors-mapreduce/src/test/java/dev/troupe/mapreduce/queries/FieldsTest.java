@@ -27,17 +27,17 @@ import org.junit.jupiter.api.Test;
 class FieldsTest {
 
   private static final List<String> WORDS = List.of("a", "bb", "ccc");
-  private static final Map<String, String> MIN = Map.of("least", "3");
+  private static final Map<String, String> LEAST = Map.of("least", "3");
 
   abstract static class Base {
-    long min;
+    long least;
   }
 
   static final class WithFields extends Base implements Pipeline {
     private final String suffix;
 
     @SuppressWarnings("UnnecessaryLambda") // It makes a cycle with the pipeline.
-    private final Filter<String> isLong = word -> word.length() >= min;
+    private final Filter<String> isLong = word -> word.length() >= least;
 
     private Table<String> words;
 
@@ -48,7 +48,7 @@ class FieldsTest {
     @Override
     public Output define(Inputs in) {
       words = in.lines().filter(isLong).filter(word -> isLong.test(word));
-      min = in.parameters().get("least", 0);
+      least = in.parameters().get("least", 0);
       return words.distinct().map(this::marked).write(TEXT);
     }
 
@@ -59,7 +59,7 @@ class FieldsTest {
 
   @Test
   void fieldsHaveTheValuesThatDefineLeaves() {
-    assertThat(InMemory.run(new WithFields("!"), MIN, WORDS)).containsExactly("ccc!");
+    assertThat(InMemory.run(new WithFields("!"), LEAST, WORDS)).containsExactly("ccc!");
   }
 
   static final class WithFormat implements Pipeline {
@@ -87,16 +87,16 @@ class FieldsTest {
   }
 
   static final class Assigns implements Pipeline {
-    static long min;
+    static long least;
 
     @Override
     public Output define(Inputs in) {
-      min = in.parameters().get("least", 0);
+      least = in.parameters().get("least", 0);
       return in.lines().filter(Assigns::isLong).write(TEXT);
     }
 
     private static boolean isLong(String word) {
-      return word.length() >= min;
+      return word.length() >= least;
     }
   }
 
@@ -112,34 +112,34 @@ class FieldsTest {
 
   static final class Limits {
     static final Limits ALL = new Limits();
-    long min;
+    long least;
   }
 
   record Checked(String word) {
     Checked {
-      word = word.length() < Limits.ALL.min ? "" : word;
+      word = word.length() < Limits.ALL.least ? "" : word;
     }
   }
 
   static final class Configures implements Pipeline {
     @Override
     public Output define(Inputs in) {
-      Limits.ALL.min = in.parameters().get("least", 0);
+      Limits.ALL.least = in.parameters().get("least", 0);
       return in.lines().map(Checked::new).write(TEXT);
     }
   }
 
   static final class Constructed implements Pipeline {
-    static int max = 100;
+    static int most = 100;
 
     @SuppressWarnings("StaticAssignmentInConstructor") // That is the slip.
     Constructed(int given) {
-      max = given;
+      most = given;
     }
 
     @Override
     public Output define(Inputs in) {
-      return in.lines().filter(word -> word.length() <= max).write(TEXT);
+      return in.lines().filter(word -> word.length() <= most).write(TEXT);
     }
   }
 
@@ -156,7 +156,7 @@ class FieldsTest {
   static final class Right implements Pipeline {
     static final Map<String, Pattern> CACHE = new ConcurrentHashMap<>();
     static long runs;
-    static int max = 2;
+    static int most = 2;
     static Pattern lazy;
 
     static Pattern letters() {
@@ -169,9 +169,9 @@ class FieldsTest {
     @Override
     public Output define(Inputs in) {
       runs++;
-      String pattern = letters().pattern().substring(0, max + 3);
+      String pattern = letters().pattern().substring(0, most + 3);
       return in.lines()
-          .filter(word -> letters().matcher(word).matches() && word.length() <= max)
+          .filter(word -> letters().matcher(word).matches() && word.length() <= most)
           .map(word -> word.replaceAll(pattern, "x"))
           .write(TEXT);
     }
@@ -197,20 +197,20 @@ class FieldsTest {
   @Test
   void aStaticFieldIsRefusedOnceAnyCodeHasSetIt() {
     assertThat(InMemory.run(new Optionally(), WORDS)).isEqualTo(WORDS);
-    Limit.min = 2;
-    Pipeline limited = in -> in.lines().filter(word -> word.length() >= Limit.min).write(TEXT);
+    Limit.least = 2;
+    Pipeline limited = in -> in.lines().filter(word -> word.length() >= Limit.least).write(TEXT);
     assertRefused(limited, "Limit.least", "code outside the tasks has set the static field least");
     assertThat(InMemory.run(limited, Map.of("job.task-state", "true"), WORDS)).hasSize(2);
   }
 
   static final class Limit {
-    static int min;
+    static int least;
   }
 
   static final class Singleton implements Pipeline {
     static final class Config {
       static Config one;
-      long min;
+      long least;
 
       static Config get() {
         if (one == null) {
@@ -222,8 +222,8 @@ class FieldsTest {
 
     @Override
     public Output define(Inputs in) {
-      Config.get().min = in.parameters().get("least", 0);
-      return in.lines().filter(word -> word.length() >= Config.get().min).write(TEXT);
+      Config.get().least = in.parameters().get("least", 0);
+      return in.lines().filter(word -> word.length() >= Config.get().least).write(TEXT);
     }
   }
 
@@ -317,7 +317,7 @@ class FieldsTest {
   }
 
   private static void assertRefused(Pipeline pipeline, String code, String cause) {
-    assertThatThrownBy(() -> InMemory.run(pipeline, MIN, WORDS))
+    assertThatThrownBy(() -> InMemory.run(pipeline, LEAST, WORDS))
         .isInstanceOf(InvalidJobException.class)
         .hasMessageContaining(cause)
         .satisfies(thrown -> assertThat(SourceLines.named(thrown.getMessage())).contains(code));

@@ -365,7 +365,7 @@ class ZooKeeperMachineTest {
     List<String> now =
         new ArrayList<>(
             ZooKeeperKryo.CODEC.rows().stream()
-                .filter(row -> row.type().getName().startsWith(getClass().getPackageName()))
+                .filter(row -> row.type().getName().startsWith("dev.troupe.zookeeper."))
                 .map(row -> StoredForms.of(row.id(), row.type()))
                 .toList());
     ByteArrayOutputStream backup = new ByteArrayOutputStream();

@@ -44,7 +44,7 @@ final class CompilerHints {
               "sort.RepeatCounts::countWaiting",
               "sort.RepeatCounts::countAnew",
               "sort.CombiningBuffer::addGroup",
-              "sort.CombiningBuffer::makeRoom",
+              "sort.CombiningBuffer::makeSpace",
               "sort.KeyIndex::sort",
               "sort.RadixSort::sort",
               "sort.Merge::nextKey",
