@@ -122,7 +122,10 @@
         <include>actors-gfs/src/main/java/dev/troupe/gfs/ChunkServer.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/Master.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/Active.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/master/MasterActor.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/Recovering.java</include>
+        <include>actors-gfs/src/main/java/dev/troupe/gfs/master/log/Standby.java</include>
         <include>actors-mapreduce/sim/src/test/java/dev/troupe/mapreduce/StateDiagramTest.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/Coordinator.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/coordinator/JobState.java</include>

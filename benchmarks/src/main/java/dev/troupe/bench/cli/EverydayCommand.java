@@ -9,6 +9,7 @@ import dev.troupe.bench.work.Stints;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -114,8 +115,12 @@ final class EverydayCommand extends ReportingCommand {
                 (work, stint) -> {
                   stints.add(work, checkout.name(), stint);
                   reporting.progress(
-                      "%s, %s: %.2f ms"
-                          .formatted(checkout.name(), work.name(), 1_000 / stint.perSecond()));
+                      String.format(
+                          Locale.ROOT,
+                          "%s, %s: %.2f ms",
+                          checkout.name(),
+                          work.name(),
+                          1_000 / stint.perSecond()));
                 });
         if (!onlyCalls) {
           memory.append(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Finds the {@link ServiceSpec}s of the class path, in the order in which the services start. */
 public final class ServiceSpecs {
-  private static final String LIST = "META-INF/services/dev.troupe.app.node.NodeService";
+  private static final String LIST = "META-INF/services/" + "dev.troupe.app.node.NodeService";
   private static final ClassLoader LOADER = ServiceSpecs.class.getClassLoader();
 
   private static final class Found {

@@ -3,7 +3,6 @@ package dev.troupe.journal.migration;
 import dev.troupe.journal.DamagedJournalException;
 import dev.troupe.journal.rocks.Tables;
 import dev.troupe.journal.snapshot.SnapshotFolder;
-import dev.troupe.journal.store.NeededSnapshots;
 import dev.troupe.journal.stream.EventBytes;
 import dev.troupe.journal.stream.Operation;
 import dev.troupe.journal.stream.Streams;
@@ -63,8 +62,7 @@ public final class Migration {
     List<SnapshotFolder.Entry> saved = snapshots.list(persistenceId);
     if (!saved.isEmpty()) {
       into.add(
-          new Operation.Write(
-              Streams.neededSnapshot(persistenceId), 1, NeededSnapshots.entry(saved.get(0))));
+          new Operation.Write(Streams.neededSnapshot(persistenceId), 1, saved.get(0).asNeeded()));
     }
   }
 

@@ -3,6 +3,8 @@ package dev.troupe.journal.snapshot;
 import dev.troupe.journal.DamagedJournalException;
 import dev.troupe.journal.Disk;
 import dev.troupe.journal.disk.OpenFolder;
+import dev.troupe.journal.stream.EventBytes;
+import dev.troupe.journal.stream.TableKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,7 +38,13 @@ public final class SnapshotFolder {
   }
 
   /** One snapshot's file, and what its name says. */
-  public record Entry(Path file, long sequence, long timestamp) {}
+  public record Entry(Path file, long sequence, long timestamp) {
+
+    /** The entry of the stream that names the snapshot which a recovery needs. */
+    public List<EventBytes> asNeeded() {
+      return List.of(new EventBytes(TableKeys.number(sequence), TableKeys.number(timestamp)));
+    }
+  }
 
   /** All snapshots of an id, the latest first. */
   public List<Entry> list(String persistenceId) throws IOException {

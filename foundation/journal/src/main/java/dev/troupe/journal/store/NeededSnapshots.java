@@ -5,11 +5,9 @@ import dev.troupe.journal.JournalException;
 import dev.troupe.journal.JournalUnavailableException;
 import dev.troupe.journal.disk.JournalLog;
 import dev.troupe.journal.snapshot.SnapshotFolder;
-import dev.troupe.journal.stream.EventBytes;
 import dev.troupe.journal.stream.Operation;
 import dev.troupe.journal.stream.StoredEvent;
 import dev.troupe.journal.stream.Streams;
-import dev.troupe.journal.stream.TableKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -42,13 +40,6 @@ public final class NeededSnapshots {
     this.folder = folder;
   }
 
-  /** The entry of {@link Streams#neededSnapshot}. */
-  public static List<EventBytes> entry(SnapshotFolder.Entry snapshot) {
-    return List.of(
-        new EventBytes(
-            TableKeys.number(snapshot.sequence()), TableKeys.number(snapshot.timestamp())));
-  }
-
   /** Deletes events, and notes the latest snapshot in the same frame. */
   public synchronized CompletableFuture<Void> deleteEvents(String persistenceId, long to) {
     List<SnapshotFolder.Entry> kept = kept(persistenceId);
@@ -58,7 +49,7 @@ public final class NeededSnapshots {
     return store.submit(
         List.of(
             forget(persistenceId),
-            Operation.Write.next(Streams.neededSnapshot(persistenceId), entry(kept.get(0))),
+            Operation.Write.next(Streams.neededSnapshot(persistenceId), kept.get(0).asNeeded()),
             Operation.Delete.of(persistenceId, to)));
   }
 
