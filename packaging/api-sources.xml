@@ -41,7 +41,7 @@
          has members of their nested types. Add one here when Javadoc fails with "unknown element". -->
     <copy todir="${to}-public">
       <fileset dir="${from}" erroronmissingdir="false">
-        <filename regex="/(FolderMerge|RegisteredChain|Rewrite|ServerReport)\.java$" />
+        <filename regex="/(FolderMerge|RegisteredChain|Rewrite)\.java$" />
       </fileset>
     </copy>
     <pathconvert property="internal" pathsep="," dirsep="/">

@@ -24,12 +24,12 @@ interface GroupAccess {
               }
 
               @Override
-              public void onReply(byte[] reply) {
+              protected void onReply(byte[] reply) {
                 then.accept(new Outcome(reply, null));
               }
 
               @Override
-              public void onFailure(CallFailure failure) {
+              protected void onFailure(CallFailure failure) {
                 then.accept(new Outcome(null, failure));
               }
             });

@@ -142,8 +142,7 @@ public abstract class Call {
    * #onFailure}: once for all calls that end together and return equal objects, so that who waits
    * for many is woken once. Must be quick and must not block. By default null: nothing.
    */
-  @InternalApi
-  public Runnable afterwards() {
+  protected Runnable afterwards() {
     return null;
   }
 
@@ -154,10 +153,8 @@ public abstract class Call {
   }
 
   /** The group's answer. */
-  @InternalApi
-  public abstract void onReply(byte[] reply);
+  protected abstract void onReply(byte[] reply);
 
   /** No answer, and what is known of the outcome. */
-  @InternalApi
-  public abstract void onFailure(CallFailure failure);
+  protected abstract void onFailure(CallFailure failure);
 }

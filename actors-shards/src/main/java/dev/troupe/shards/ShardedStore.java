@@ -245,12 +245,12 @@ public final class ShardedStore implements GroupClient {
     }
 
     @Override
-    public Runnable afterwards() {
+    protected Runnable afterwards() {
       return CallOutcomes.afterwards(call);
     }
 
     @Override
-    public void onReply(byte[] reply) {
+    protected void onReply(byte[] reply) {
       if (Arrays.equals(reply, ShardMachine.NOW_SHARDED)) {
         groups.noteSharded();
         routed.incrementAndGet();
@@ -264,7 +264,7 @@ public final class ShardedStore implements GroupClient {
     }
 
     @Override
-    public void onFailure(CallFailure failure) {
+    protected void onFailure(CallFailure failure) {
       if (isSharded()) {
         router.tell(new Router.Failed(call.source()));
       }

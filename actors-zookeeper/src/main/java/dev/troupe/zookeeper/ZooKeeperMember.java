@@ -16,7 +16,6 @@ import dev.troupe.zookeeper.protocol.RestoreResult;
 import dev.troupe.zookeeper.protocol.SessionInfo;
 import dev.troupe.zookeeper.protocol.ZooKeeperEvent;
 import dev.troupe.zookeeper.server.Feed;
-import dev.troupe.zookeeper.server.ServerReport;
 import dev.troupe.zookeeper.server.ServerSetup;
 import dev.troupe.zookeeper.server.ZooKeeperServer;
 import dev.troupe.zookeeper.tree.ZnodeView;
@@ -240,12 +239,12 @@ public final class ZooKeeperMember {
         .submit(
             new Call(kind, payload) {
               @Override
-              public void onReply(byte[] reply) {
+              protected void onReply(byte[] reply) {
                 answer.completeAsync(() -> reply); // off the thread of the node's members
               }
 
               @Override
-              public void onFailure(CallFailure why) {
+              protected void onFailure(CallFailure why) {
                 answer.completeExceptionally(new IOException("the group has not answered: " + why));
               }
             });

@@ -341,12 +341,12 @@ final class StoreWorld extends World {
     }
 
     @Override
-    public void onReply(byte[] bytes) {
+    protected void onReply(byte[] bytes) {
       reply.complete(bytes);
     }
 
     @Override
-    public void onFailure(CallFailure why) {
+    protected void onFailure(CallFailure why) {
       reply.completeExceptionally(new CallFailed(why));
     }
   }

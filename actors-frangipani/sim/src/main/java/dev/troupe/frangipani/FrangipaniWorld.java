@@ -2,10 +2,10 @@ package dev.troupe.frangipani;
 
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.frangipani.lock.LockServer;
+import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalMessage;
-import dev.troupe.frangipani.petal.manager.PetalManager;
-import dev.troupe.frangipani.petal.server.PetalServer;
+import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;

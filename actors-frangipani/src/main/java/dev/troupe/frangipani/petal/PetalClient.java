@@ -7,7 +7,6 @@ import dev.troupe.frangipani.petal.PetalMessage.Read;
 import dev.troupe.frangipani.petal.PetalMessage.Reply;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Scan;
-import dev.troupe.frangipani.petal.server.PetalServer;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;

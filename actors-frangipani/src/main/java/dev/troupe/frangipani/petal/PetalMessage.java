@@ -13,7 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public interface PetalMessage extends KryoMessage, ServerCommand, ManagerCommand {
 
-  /** Its name in the network and in the journal. */
+  /** The manager's name in the network and in the journal. */
   String MANAGER = "petal-manager";
 
   // Client and server.

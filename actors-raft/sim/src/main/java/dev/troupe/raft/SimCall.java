@@ -55,13 +55,13 @@ final class SimCall extends Call {
   }
 
   @Override
-  public void onReply(byte[] bytes) {
+  protected void onReply(byte[] bytes) {
     reply = AppendStore.text(bytes);
     ended = sim.now();
   }
 
   @Override
-  public void onFailure(CallFailure why) {
+  protected void onFailure(CallFailure why) {
     failure = why;
     ended = sim.now();
   }

@@ -125,12 +125,12 @@ final class WorkloadCall extends Call {
   }
 
   @Override
-  public void onReply(byte[] reply) {
+  protected void onReply(byte[] reply) {
     told = new Reply(reply, sim.now());
   }
 
   @Override
-  public void onFailure(CallFailure why) {
+  protected void onFailure(CallFailure why) {
     failure = why;
     if (why == CallFailure.QUERY_FAILED || why == CallFailure.TOO_LARGE) {
       sim.found("every request can be answered", request.input() + " failed as " + why);

@@ -2,6 +2,7 @@ package dev.troupe.raft.client;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.CallOutcomes;
 import dev.troupe.raft.RaftSettings;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,7 +108,7 @@ public final class ClientBounds {
   }
 
   private static void addAfterwards(Call call, Set<Runnable> tasks) {
-    Runnable task = call.afterwards();
+    Runnable task = CallOutcomes.afterwards(call);
     if (task != null) {
       tasks.add(task);
     }
@@ -128,7 +129,7 @@ public final class ClientBounds {
     refusal = null;
     leave(call);
     try {
-      call.onReply(reply);
+      CallOutcomes.reply(call, reply);
     } catch (RuntimeException e) { // the caller's mistake must not end everybody's client
       LOG.error("a call's onReply failed", e);
     }
@@ -144,7 +145,7 @@ public final class ClientBounds {
 
   private static void tell(Call call, CallFailure failure) {
     try {
-      call.onFailure(failure);
+      CallOutcomes.fail(call, failure);
     } catch (RuntimeException e) {
       LOG.error("a call's onFailure failed", e);
     }

@@ -34,12 +34,12 @@ public final class ServiceProbe extends Call {
   }
 
   @Override
-  public void onReply(byte[] reply) {
+  protected void onReply(byte[] reply) {
     failure.complete(Optional.empty());
   }
 
   @Override
-  public void onFailure(CallFailure why) {
+  protected void onFailure(CallFailure why) {
     failure.complete(why == CallFailure.NO_SUCH_SESSION ? Optional.empty() : Optional.of(why));
   }
 }

@@ -26,14 +26,14 @@ abstract class TypedCall<R> extends Call {
   }
 
   @Override
-  public final void onReply(byte[] reply) {
+  protected final void onReply(byte[] reply) {
     if (!Requests.wasUnread(reply) || !triesAgain()) {
       ended(() -> decode(reply));
     }
   }
 
   @Override
-  public final void onFailure(CallFailure failure) {
+  protected final void onFailure(CallFailure failure) {
     Optional<String> refusal = lastRefusalOfMember();
     ended(() -> StatusReply.error(requests.failure(payload(), failure, refusal)));
   }

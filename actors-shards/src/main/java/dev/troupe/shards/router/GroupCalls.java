@@ -70,12 +70,12 @@ public record GroupCalls(Groups groups, Executor actor) {
           }
 
           @Override
-          public void onReply(byte[] reply) {
+          protected void onReply(byte[] reply) {
             actor.execute(() -> then.accept(Wire.message(reply)));
           }
 
           @Override
-          public void onFailure(CallFailure why) {
+          protected void onFailure(CallFailure why) {
             actor.execute(() -> then.accept(new Unanswered(why)));
           }
         });

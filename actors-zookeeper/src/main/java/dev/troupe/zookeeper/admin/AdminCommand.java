@@ -1,6 +1,6 @@
 package dev.troupe.zookeeper.admin;
 
-import dev.troupe.zookeeper.server.ServerReport.Detail;
+import dev.troupe.zookeeper.ServerReport.Detail;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.troupe.zookeeper.admin;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.zookeeper.server.ServerReport;
+import dev.troupe.zookeeper.ServerReport;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,9 +1,9 @@
 package dev.troupe.zookeeper.admin;
 
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import dev.troupe.zookeeper.protocol.SessionInfo;
-import dev.troupe.zookeeper.server.ServerReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.troupe.zookeeper.admin;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.troupe.zookeeper.server.ServerReport;
+import dev.troupe.zookeeper.ServerReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -54,12 +54,12 @@ final class Proposer {
     }
 
     @Override
-    public void onReply(byte[] reply) {
+    protected void onReply(byte[] reply) {
       replied.accept(reply);
     }
 
     @Override
-    public void onFailure(CallFailure failure) {
+    protected void onFailure(CallFailure failure) {
       failed.accept(failure);
     }
   }

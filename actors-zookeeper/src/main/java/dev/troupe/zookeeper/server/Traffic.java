@@ -1,5 +1,7 @@
 package dev.troupe.zookeeper.server;
 
+import dev.troupe.zookeeper.ServerReport;
+
 /** Counts the requests and replies of a connection or of a server. */
 final class Traffic {
   private long received;

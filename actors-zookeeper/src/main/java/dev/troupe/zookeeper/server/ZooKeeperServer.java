@@ -1,6 +1,7 @@
 package dev.troupe.zookeeper.server;
 
 import dev.troupe.raft.CallFailure;
+import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.machine.Applied;
 import dev.troupe.zookeeper.machine.Session;
 import dev.troupe.zookeeper.protocol.Handshake;

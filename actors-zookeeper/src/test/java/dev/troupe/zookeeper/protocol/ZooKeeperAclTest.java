@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.TestEnsemble;
-import dev.troupe.zookeeper.server.ServerReport;
 import dev.troupe.zookeeper.tree.AclRules;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.TcpRelay;
 import dev.troupe.zookeeper.RawClient;
+import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.TestEnsemble;
 import java.io.EOFException;
 import java.net.SocketException;

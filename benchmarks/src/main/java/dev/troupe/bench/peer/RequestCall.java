@@ -15,12 +15,12 @@ public final class RequestCall extends Call {
   }
 
   @Override
-  public void onReply(byte[] reply) {
+  protected void onReply(byte[] reply) {
     request.reply(reply);
   }
 
   @Override
-  public void onFailure(CallFailure failure) {
+  protected void onFailure(CallFailure failure) {
     request.fail(failure.name());
   }
 }

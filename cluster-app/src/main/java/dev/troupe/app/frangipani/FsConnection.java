@@ -10,7 +10,7 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.frangipani.petal.server.PetalServer;
+import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.rescue.Rescue;
 import dev.troupe.frangipani.rescue.RescueFolder;
 import dev.troupe.net.NodeWorld;

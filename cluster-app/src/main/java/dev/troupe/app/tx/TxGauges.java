@@ -1,6 +1,6 @@
 package dev.troupe.app.tx;
 
-import dev.troupe.tx.node.HostedCoordinator.Backlog;
+import dev.troupe.tx.HostedCoordinator.Backlog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;

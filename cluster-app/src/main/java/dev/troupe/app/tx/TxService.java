@@ -5,8 +5,8 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.tx.TxSettings;
-import dev.troupe.tx.node.HostedCoordinator;
 import java.util.stream.Stream;
 
 /** A coordinator of two-phase commit, for applications outside the cluster. */

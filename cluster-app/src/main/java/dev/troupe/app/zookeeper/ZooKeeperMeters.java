@@ -1,7 +1,7 @@
 package dev.troupe.app.zookeeper;
 
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.zookeeper.server.ServerReport;
+import dev.troupe.zookeeper.ServerReport;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

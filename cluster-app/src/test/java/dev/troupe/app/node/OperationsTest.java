@@ -25,7 +25,7 @@ import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.testing.Await;
-import dev.troupe.tx.node.HostedCoordinator;
+import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.GuestStatus;
 import java.io.PrintWriter;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * What the manager has heard of the servers. Silence is counted in the manager's own ticks, so its
  * own pause makes no server look dead.
  */
-final class Liveness {
+public final class Liveness {
   private record Heard(Heartbeat heartbeat, long tick) {}
 
   /** Of a suspected server: a false hint must not leave out one whose heartbeats arrive. */
@@ -35,17 +35,17 @@ final class Liveness {
   private long excludedUntil;
   private long excludedIn;
 
-  Liveness(PetalSettings settings, Hints hints) {
+  public Liveness(PetalSettings settings, Hints hints) {
     this.settings = settings;
     this.hints = hints;
   }
 
-  void tick() {
+  public void tick() {
     tick++;
     byDisk.keySet().removeIf(this::isGone);
   }
 
-  void hear(Heartbeat heartbeat, PetalMap map) {
+  public void hear(Heartbeat heartbeat, PetalMap map) {
     byDisk.put(heartbeat.server().disk(), new Heard(heartbeat, tick));
     if (heartbeat.epoch() != map.epoch() || heartbeat.unreached().isEmpty()) {
       return;
@@ -100,7 +100,7 @@ final class Liveness {
   }
 
   /** Whether each server that is up in this map has sent this manager a heartbeat. */
-  boolean hasHeardAllOf(PetalMap map) {
+  public boolean hasHeardAllOf(PetalMap map) {
     return map.servers().stream().allMatch(it -> !it.up() || byDisk.containsKey(it.disk()));
   }
 
@@ -109,7 +109,7 @@ final class Liveness {
   }
 
   /** No replica acts on an earlier map any more. */
-  boolean allHaveAdopted(PetalMap map) {
+  public boolean allHaveAdopted(PetalMap map) {
     return map.partitions().stream()
         .flatMap(partition -> partition.replicas().stream())
         .allMatch(disk -> in(map, disk).isPresent());

@@ -17,11 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the map should be, given what the servers say. */
-final class PetalRules {
+public final class PetalRules {
   private PetalRules() {}
 
   /** An equal map if nothing is to change. The epoch is left to the caller. */
-  static PetalMap revise(
+  public static PetalMap revise(
       PetalMap map,
       Liveness heard,
       PetalSettings settings,

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Tracks the servers that know a map which the manager's journal lacks. That journal is then an
  * older copy: its replicas may have missed writes, and as primaries would undo them on the others.
  */
-final class ServersAhead {
+public final class ServersAhead {
   private final long timeout;
 
   /** The tick of each one's last heartbeat, by node. */
@@ -21,12 +21,12 @@ final class ServersAhead {
   private long tick;
   private long lastTickWithout;
 
-  ServersAhead(PetalSettings settings) {
+  public ServersAhead(PetalSettings settings) {
     timeout = settings.ticks(settings.downAfter());
   }
 
   /** Whether this server is ahead. Without any map, {@link PetalRules} guards the blocks. */
-  boolean hear(Heartbeat heartbeat, PetalMap map) {
+  public boolean hear(Heartbeat heartbeat, PetalMap map) {
     Server server = heartbeat.server();
     boolean isAhead = map.epoch() > 0 && heartbeat.epoch() > map.lastEpochOf(server.disk());
     if (isAhead) {
@@ -35,7 +35,7 @@ final class ServersAhead {
     return isAhead;
   }
 
-  void tick() {
+  public void tick() {
     tick++;
     heard.values().removeIf(last -> tick - last > timeout);
     if (heard.isEmpty()) {
@@ -43,16 +43,16 @@ final class ServersAhead {
     }
   }
 
-  boolean any() {
+  public boolean any() {
     return !heard.isEmpty();
   }
 
   /** A manager that has just been replaced hears of later maps too, and must raise no alarm. */
-  boolean isLasting() {
+  public boolean isLasting() {
     return tick - lastTickWithout > 2 * timeout;
   }
 
-  List<String> nodes() {
+  public List<String> nodes() {
     return List.copyOf(heard.keySet());
   }
 }

@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** For how many of a server's ticks its maps have called each other server down. */
-final class Absences {
+public final class Absences {
   /** In units of {@code replace-after}: long enough to bring a machine back. */
   private static final int AWAITED_FOR = 30;
 
   private final PetalSettings settings;
   private Map<Long, Long> ticks = Map.of();
 
-  Absences(PetalSettings settings) {
+  public Absences(PetalSettings settings) {
     this.settings = settings;
   }
 
-  void tick(PetalMap map) {
+  public void tick(PetalMap map) {
     ticks =
         map.servers().stream()
             .filter(server -> !server.up())

@@ -18,12 +18,12 @@ import java.util.TreeMap;
  * What one map asks of a server: to be a member of some partitions, and the primary of some of
  * those.
  */
-final class Assignment {
+public final class Assignment {
   private final Epoch epoch;
   private final Map<Integer, Member> members = new TreeMap<>();
   private final Map<Integer, Primary> primaries = new TreeMap<>();
 
-  Assignment(Epoch epoch) {
+  public Assignment(Epoch epoch) {
     this.epoch = epoch;
     for (int i = 0; i < epoch.map.partitions().size(); i++) {
       Partition partition = epoch.map.partitions().get(i);
@@ -52,12 +52,12 @@ final class Assignment {
         });
   }
 
-  PetalMap map() {
+  public PetalMap map() {
     return epoch.map;
   }
 
   /** Of this epoch. */
-  void onMessage(PetalMessage message) {
+  public void onMessage(PetalMessage message) {
     if (message instanceof Request request && primaries.containsKey(request.partition())) {
       primaries.get(request.partition()).onRequest(request);
     } else if (message instanceof Order order && members.containsKey(order.partition())) {
@@ -67,21 +67,21 @@ final class Assignment {
     }
   }
 
-  void tick() {
+  public void tick() {
     primaries.values().forEach(Primary::tick);
   }
 
-  List<Integer> settled() {
+  public List<Integer> settled() {
     return primaries.keySet().stream()
         .filter(partition -> primaries.get(partition).isSettled())
         .toList();
   }
 
-  List<Long> unreached() {
+  public List<Long> unreached() {
     return primaries.values().stream().flatMap(Primary::unreached).distinct().toList();
   }
 
-  PetalStatus.State state() {
+  public PetalStatus.State state() {
     if (epoch.map.epoch() == 0) {
       return PetalStatus.State.REGISTERING;
     }
@@ -92,7 +92,7 @@ final class Assignment {
   }
 
   /** Clients that wait here ask again under the next map. */
-  void end(PetalMap next) {
+  public void end(PetalMap next) {
     epoch.end();
     primaries.values().stream()
         .flatMap(Primary::waitingClients)

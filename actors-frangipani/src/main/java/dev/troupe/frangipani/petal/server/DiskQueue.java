@@ -19,14 +19,14 @@ import java.util.function.Consumer;
  * A server's way to its store, in one incarnation. What has queued up while the disk was busy goes
  * as one batch: first all writes, with one sync, then the reads. Callbacks run in the actor.
  */
-final class DiskQueue {
+public final class DiskQueue {
   /** Runs on the disk's thread. */
-  interface Job<T> {
+  public interface Job<T> {
     T run(Replica replica) throws IOException;
   }
 
   /** A store as it was opened: its last epoch, and the highest generation of its versions. */
-  record Opened(long disk, long epoch, long generation) {}
+  public record Opened(long disk, long epoch, long generation) {}
 
   private final BlockStore.Opener opener;
   private final Executor disk;
@@ -50,7 +50,7 @@ final class DiskQueue {
   private volatile long free;
 
   /** {@code onHold} must see to it that {@link #release} follows soon. */
-  DiskQueue(
+  public DiskQueue(
       BlockStore.Opener opener,
       Executor disk,
       Executor actor,
@@ -63,15 +63,15 @@ final class DiskQueue {
     this.onFailure = onFailure;
   }
 
-  void open(Consumer<Opened> then) {
+  public void open(Consumer<Opened> then) {
     read(found -> new Opened(store.disk(), store.epoch(), found.generationAtStart()), then);
   }
 
-  void enter(long next) {
+  public void enter(long next) {
     epoch = next;
   }
 
-  <T> void read(Job<T> job, Consumer<T> then) {
+  public <T> void read(Job<T> job, Consumer<T> then) {
     jobs.add(
         opened -> {
           T result = job.run(opened);
@@ -97,7 +97,7 @@ final class DiskQueue {
     }
   }
 
-  void release() {
+  public void release() {
     held = OptionalLong.empty();
     start();
   }
@@ -108,16 +108,16 @@ final class DiskQueue {
   }
 
   /** Has the next batch measure {@link #free}, as each batch with a write does. */
-  void measure() {
+  public void measure() {
     mustMeasure = true;
   }
 
   /** As of the last measurement. */
-  long free() {
+  public long free() {
     return free;
   }
 
-  long used(KeyRange stripes) {
+  public long used(KeyRange stripes) {
     return replica.used(stripes);
   }
 
@@ -165,7 +165,7 @@ final class DiskQueue {
     start();
   }
 
-  void close() {
+  public void close() {
     if (users.decrementAndGet() == 0 && store != null) {
       store.close();
     }

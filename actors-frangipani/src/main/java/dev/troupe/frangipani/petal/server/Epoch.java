@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A server under one map. When it adopts the next, all that was under way here stops. */
-final class Epoch {
+public final class Epoch {
   final PetalMap map;
   final Server self;
   final PetalSettings settings;
@@ -33,7 +33,7 @@ final class Epoch {
   /** Of the requests that wait at all its primaries. */
   long waitingBytes;
 
-  Epoch(
+  public Epoch(
       PetalMap map,
       Server self,
       PetalSettings settings,

@@ -10,6 +10,7 @@ import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Result;
 import dev.troupe.frangipani.petal.PetalMessage.Scan;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.Version;
 import dev.troupe.net.Address;
 import java.util.ArrayDeque;

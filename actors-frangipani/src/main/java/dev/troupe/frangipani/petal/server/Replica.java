@@ -53,7 +53,7 @@ public final class Replica {
     return generationAtStart;
   }
 
-  void tick() throws IOException {
+  public void tick() throws IOException {
     store.tick();
   }
 

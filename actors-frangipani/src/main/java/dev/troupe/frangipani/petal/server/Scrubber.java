@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * a good one is left. The primary runs it between requests, and at most one step in a tick. It
  * outlives the epochs, which may be much shorter than a pass.
  */
-final class Scrubber {
+public final class Scrubber {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
   /** The first versions of a range, as many as fit into a message, and where the rest begins. */

@@ -1,5 +1,5 @@
 /**
- * A server, which keeps partitions of the virtual disk. Begin at {@code PetalServer} and {@code
+ * The parts of a {@code PetalServer}, which keeps partitions of the virtual disk. Begin at {@code
  * Primary}.
  */
 package dev.troupe.frangipani.petal.server;

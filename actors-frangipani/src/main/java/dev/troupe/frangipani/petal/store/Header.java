@@ -14,7 +14,7 @@ public record Header(int format, Label label, long digest, long epoch) {
   static final int UNLABELLED = 1;
   public static final int FORMAT = 2;
 
-  static Header unlabelled(long disk) {
+  public static Header unlabelled(long disk) {
     return new Header(UNLABELLED, new Label(disk, 0, 0), 0, 0);
   }
 

@@ -20,25 +20,25 @@ import org.slf4j.LoggerFactory;
  * Reads and judges a server's folder without changing a byte of it, as it may be the last copy.
  * Opened for writing, RocksDB would delete what it does not recognize.
  */
-final class Inspection {
+public final class Inspection {
   /** An operator makes this file to have the folder opened once with what is left of it. */
-  static final String ACCEPT_LOSS = "accept-loss";
+  public static final String ACCEPT_LOSS = "accept-loss";
 
   /** The store leaves this file when RocksDB has failed, to have all tables read. */
-  static final String VERIFY = "verify";
+  public static final String VERIFY = "verify";
 
   private static final Logger LOG = LoggerFactory.getLogger(Inspection.class);
 
   /** Empty where nothing was ever stored; a crash during the first start leaves that, too. */
-  Optional<Header> header = Optional.empty();
+  public Optional<Header> header = Optional.empty();
 
   /** The slots that have a block or are bad. */
-  final BitSet taken = new BitSet();
+  public final BitSet taken = new BitSet();
 
-  final LabelSlot labelSlot = new LabelSlot();
+  public final LabelSlot labelSlot = new LabelSlot();
 
-  long digest;
-  final boolean dropsBadTail;
+  public long digest;
+  public final boolean dropsBadTail;
 
   private final Path folder;
   private final Path map;
@@ -48,7 +48,7 @@ final class Inspection {
   private final Optional<Label> inSlots;
 
   /** Throws unless the folder has all that its server has acknowledged. */
-  Inspection(Path folder, SlotFile.Reader reader) throws IOException {
+  public Inspection(Path folder, SlotFile.Reader reader) throws IOException {
     this.folder = folder;
     map = folder.resolve(PhysicalMap.NAME);
     blocks = folder.resolve(SlotFile.NAME);

@@ -13,12 +13,12 @@ import java.util.Optional;
  */
 public record Label(long disk, long commits, long slotCommits) {
   /** A whole page, so that writing it needs no read of a sector that may be bad. */
-  static final int BYTES = 4096;
+  public static final int BYTES = 4096;
 
   private static final long MAGIC = 0x506574616c4c626cL;
 
   /** Empty unless the bytes are a whole label. */
-  static Optional<Label> of(byte[] bytes) {
+  public static Optional<Label> of(byte[] bytes) {
     if (bytes == null || bytes.length != BYTES) {
       return Optional.empty();
     }
@@ -27,7 +27,7 @@ public record Label(long disk, long commits, long slotCommits) {
         .filter(label -> Arrays.equals(label.bytes(), bytes));
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     ByteBuffer out =
         ByteBuffer.allocate(BYTES)
             .putLong(MAGIC)
@@ -37,7 +37,7 @@ public record Label(long disk, long commits, long slotCommits) {
     return out.putInt(Row.checksum(Arrays.copyOf(out.array(), out.position()))).array();
   }
 
-  Label afterSlots() {
+  public Label afterSlots() {
     return new Label(disk, commits, slotCommits + 1);
   }
 

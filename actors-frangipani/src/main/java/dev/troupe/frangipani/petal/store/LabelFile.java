@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The file {@code label}. It is overwritten in place, so it needs no space of a full disk. */
-final class LabelFile implements AutoCloseable {
+public final class LabelFile implements AutoCloseable {
   static final String NAME = "label";
 
   private final Disk.DiskFile file;
 
   /** Makes a new file in place of one that does not have a label. */
-  LabelFile(Path folder) throws IOException {
+  public LabelFile(Path folder) throws IOException {
     Path path = folder.resolve(NAME);
     if (read(folder).isPresent()) {
       file = Disk.real().open(path);
@@ -34,11 +34,11 @@ final class LabelFile implements AutoCloseable {
     }
   }
 
-  void write(Label label) throws IOException {
+  public void write(Label label) throws IOException {
     file.write(ByteBuffer.wrap(label.bytes()), 0);
   }
 
-  void sync() throws IOException {
+  public void sync() throws IOException {
     file.sync();
   }
 

@@ -22,7 +22,7 @@ import org.rocksdb.WriteOptions;
 
 /** The paper's physical map in RocksDB, with the short blocks and the slots that are bad. */
 public final class PhysicalMap implements AutoCloseable {
-  static final String NAME = "map";
+  public static final String NAME = "map";
 
   private static final byte[] HEADER = {0};
   private static final byte ROWS = 1;
@@ -30,7 +30,7 @@ public final class PhysicalMap implements AutoCloseable {
   private static final byte BAD_SLOTS = 3;
 
   /** RocksDB deletes files when it opens a folder for writing, and all tables when it makes one. */
-  enum Access {
+  public enum Access {
     READ,
     WRITE,
     CREATE
@@ -45,7 +45,7 @@ public final class PhysicalMap implements AutoCloseable {
    * @param dropsBadTail whether a log ends at its first bad record, as a loss of power may leave
    *     one. Without a label to tell that from damage, only a record that is cut off is dropped
    */
-  PhysicalMap(Path folder, Access access, boolean dropsBadTail) throws RocksDBException {
+  public PhysicalMap(Path folder, Access access, boolean dropsBadTail) throws RocksDBException {
     Path map = folder.resolve(NAME);
     options =
         RocksRows.usualOptions(map)
@@ -73,18 +73,18 @@ public final class PhysicalMap implements AutoCloseable {
     }
   }
 
-  Optional<Header> header() throws RocksDBException {
+  public Optional<Header> header() throws RocksDBException {
     return Optional.ofNullable(database.get(HEADER)).map(Header::of);
   }
 
   /** Null if there is none. */
-  Row row(BlockKey key) throws RocksDBException {
+  public Row row(BlockKey key) throws RocksDBException {
     byte[] bytes = database.get(key(ROWS, key));
     return bytes == null ? null : Row.of(bytes);
   }
 
   /** In order, until the visitor returns false. */
-  void rows(KeyRange range, BiPredicate<BlockKey, Row> visitor) throws RocksDBException {
+  public void rows(KeyRange range, BiPredicate<BlockKey, Row> visitor) throws RocksDBException {
     scan(
         key(ROWS, range.from()),
         key(ROWS, range.to()),
@@ -107,12 +107,12 @@ public final class PhysicalMap implements AutoCloseable {
   }
 
   /** Null if there are none. */
-  byte[] shortBlock(BlockKey key) throws RocksDBException {
+  public byte[] shortBlock(BlockKey key) throws RocksDBException {
     return database.get(key(BYTES, key));
   }
 
   /** Whether a table's content is bad or cannot be read; not so if the table does not open. */
-  static boolean isDamage(RocksDBException failure) {
+  public static boolean isDamage(RocksDBException failure) {
     Status.Code code = failure.getStatus() == null ? null : failure.getStatus().getCode();
     return code == Status.Code.Corruption
         || (code == Status.Code.IOError && String.valueOf(failure.getMessage()).contains("pread"));
@@ -135,24 +135,24 @@ public final class PhysicalMap implements AutoCloseable {
       batch.put(key(ROWS, key), row.bytes());
     }
 
-    void remove(BlockKey key) throws RocksDBException {
+    public void remove(BlockKey key) throws RocksDBException {
       batch.delete(key(ROWS, key));
     }
 
-    void putShortBlock(BlockKey key, byte[] bytes) throws RocksDBException {
+    public void putShortBlock(BlockKey key, byte[] bytes) throws RocksDBException {
       batch.put(key(BYTES, key), bytes);
     }
 
-    void removeShortBlock(BlockKey key) throws RocksDBException {
+    public void removeShortBlock(BlockKey key) throws RocksDBException {
       batch.delete(key(BYTES, key));
     }
 
-    void putBadSlot(int slot) throws RocksDBException {
+    public void putBadSlot(int slot) throws RocksDBException {
       batch.put(ByteBuffer.allocate(5).put(BAD_SLOTS).putInt(slot).array(), new byte[0]);
     }
 
     /** Durable on return. */
-    void commit(Header header) throws RocksDBException {
+    public void commit(Header header) throws RocksDBException {
       batch.put(HEADER, header.bytes());
       database.write(synced, batch);
     }
@@ -163,7 +163,7 @@ public final class PhysicalMap implements AutoCloseable {
     }
   }
 
-  Batch batch() {
+  public Batch batch() {
     return new Batch();
   }
 

@@ -17,7 +17,7 @@ public record Row(long stamp, int length, int checksum, int slot) {
     return new Row(in.getLong(), in.getInt(), in.getInt(), in.getInt());
   }
 
-  static int checksum(byte[] bytes) {
+  public static int checksum(byte[] bytes) {
     return Hashes.crc32c(bytes, 0, bytes.length);
   }
 
@@ -30,11 +30,11 @@ public record Row(long stamp, int length, int checksum, int slot) {
         .array();
   }
 
-  boolean hasSlot() {
+  public boolean hasSlot() {
     return slot != NO_SLOT;
   }
 
-  Version at(BlockKey key) {
+  public Version at(BlockKey key) {
     return new Version(key, stamp, length, null);
   }
 

@@ -23,7 +23,7 @@ public final class SlotFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SlotFile.class);
 
   /** {@link FileChannel#read(ByteBuffer, long)}: where tests put bad sectors. */
-  interface Reader {
+  public interface Reader {
     int read(FileChannel file, ByteBuffer into, long offset) throws IOException;
   }
 
@@ -38,7 +38,7 @@ public final class SlotFile implements AutoCloseable {
   private int count;
   private int lowestFree;
 
-  SlotFile(Path folder, Reader reader, BitSet taken) throws IOException {
+  public SlotFile(Path folder, Reader reader, BitSet taken) throws IOException {
     this.reader = reader;
     this.taken = taken;
     path = folder.resolve(NAME);
@@ -72,7 +72,7 @@ public final class SlotFile implements AutoCloseable {
     }
   }
 
-  void free(int slot) {
+  public void free(int slot) {
     taken.clear(slot);
     count--;
     lowestFree = Math.min(lowestFree, slot);
@@ -88,7 +88,7 @@ public final class SlotFile implements AutoCloseable {
     return slot;
   }
 
-  void write(Label label) throws IOException {
+  public void write(Label label) throws IOException {
     write(LABEL_SLOT, label.bytes());
   }
 
@@ -158,7 +158,7 @@ public final class SlotFile implements AutoCloseable {
     return into.array();
   }
 
-  boolean isBad(int slot) {
+  public boolean isBad(int slot) {
     return bad.get(slot);
   }
 
@@ -170,19 +170,19 @@ public final class SlotFile implements AutoCloseable {
    * Gives the free end back to the disk, but for an extent that the next writes would ask for
    * again.
    */
-  void shrink() throws IOException {
+  public void shrink() throws IOException {
     file.truncate(offset(taken.length() + 16));
   }
 
   /** To the last taken slot. What a cut file has lost then fails its checksum. */
-  void extend() throws IOException {
+  public void extend() throws IOException {
     long end = offset(taken.length());
     if (file.size() < end) {
       file.write(ByteBuffer.allocate(1), end - 1);
     }
   }
 
-  long freeBytes() throws IOException {
+  public long freeBytes() throws IOException {
     return Math.max(0, file.size() - offset(count));
   }
 

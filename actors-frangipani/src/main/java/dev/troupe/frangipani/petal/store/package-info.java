@@ -1,2 +1,5 @@
-/** One server's blocks in a folder. Begin at {@code FolderStore}. */
+/**
+ * The files of one server's blocks, on which {@code FolderStore} builds. Begin at {@code
+ * PhysicalMap}.
+ */
 package dev.troupe.frangipani.petal.store;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.frangipani.petal.Blocks;
+import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;

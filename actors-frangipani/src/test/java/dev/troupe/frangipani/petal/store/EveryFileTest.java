@@ -3,6 +3,7 @@ package dev.troupe.frangipani.petal.store;
 import static dev.troupe.frangipani.petal.store.Folders.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;

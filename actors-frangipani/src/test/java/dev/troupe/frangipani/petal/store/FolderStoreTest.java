@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.frangipani.petal.BlockKey;
 import dev.troupe.frangipani.petal.Blocks;
+import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.KeyRange;
 import dev.troupe.frangipani.petal.Version;
 import dev.troupe.frangipani.petal.server.Replica;

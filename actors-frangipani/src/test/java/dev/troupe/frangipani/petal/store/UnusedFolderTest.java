@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.frangipani.petal.BlockKey;
+import dev.troupe.frangipani.petal.FolderStore;
+import dev.troupe.frangipani.petal.UnusedFolder;
 import dev.troupe.frangipani.petal.Version;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -94,12 +94,12 @@ final class LoadingGate {
     }
 
     @Override
-    public void onReply(byte[] reply) {
+    protected void onReply(byte[] reply) {
       answered = true;
     }
 
     @Override
-    public void onFailure(CallFailure why) {
+    protected void onFailure(CallFailure why) {
       failedOnce = true;
       removed = why == CallFailure.REMOVED;
       asking = false;

@@ -89,12 +89,12 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   }
 
   @Override
-  public Runnable afterwards() {
+  protected Runnable afterwards() {
     return pipeline.waker();
   }
 
   @Override
-  public void onReply(byte[] reply) {
+  protected void onReply(byte[] reply) {
     expectNothing();
     pipeline.replyArrived(reply.length);
     if (OUTCOME.compareAndSet(this, null, reply)) {
@@ -106,7 +106,7 @@ final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
   }
 
   @Override
-  public void onFailure(CallFailure failure) {
+  protected void onFailure(CallFailure failure) {
     expectNothing();
     pipeline.failureArrived(failure);
     if (OUTCOME.compareAndSet(this, null, failure)) {

@@ -31,12 +31,12 @@ record StoreCalls(GroupClient store, Loop loop) {
           }
 
           @Override
-          public void onReply(byte[] reply) {
+          protected void onReply(byte[] reply) {
             loop.execute(() -> onReply.accept(reply));
           }
 
           @Override
-          public void onFailure(CallFailure failure) {
+          protected void onFailure(CallFailure failure) {
             loop.execute(() -> onFailure.accept(failure));
           }
         });

@@ -1,8 +1,5 @@
-package dev.troupe.frangipani.petal.server;
+package dev.troupe.frangipani.petal;
 
-import dev.troupe.frangipani.petal.KeyRange;
-import dev.troupe.frangipani.petal.PetalMap;
-import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.GetMap;
 import dev.troupe.frangipani.petal.PetalMessage.HasGeneration;
 import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
@@ -10,10 +7,11 @@ import dev.troupe.frangipani.petal.PetalMessage.ManagerBehind;
 import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Result;
-import dev.troupe.frangipani.petal.PetalSettings;
-import dev.troupe.frangipani.petal.PetalStatus;
-import dev.troupe.frangipani.petal.Server;
-import dev.troupe.frangipani.petal.ServerCommand;
+import dev.troupe.frangipani.petal.server.Absences;
+import dev.troupe.frangipani.petal.server.Assignment;
+import dev.troupe.frangipani.petal.server.DiskQueue;
+import dev.troupe.frangipani.petal.server.Epoch;
+import dev.troupe.frangipani.petal.server.Scrubber;
 import dev.troupe.frangipani.petal.store.BlockStore;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
@@ -33,11 +31,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps its partitions of the virtual disk. A store that fails is opened anew, and the server comes
  * back in a new incarnation, as after a crash.
  */
+@InternalApi
 public final class PetalServer {
   /** Its name in the network. */
   public static final String NAME = "petal";

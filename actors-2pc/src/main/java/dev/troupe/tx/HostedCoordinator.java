@@ -1,18 +1,11 @@
-package dev.troupe.tx.node;
+package dev.troupe.tx;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.NodeClock;
-import dev.troupe.tx.Coordinator;
-import dev.troupe.tx.HeuristicOutcome;
-import dev.troupe.tx.ReplicatedSite;
-import dev.troupe.tx.Site;
-import dev.troupe.tx.Transactions;
-import dev.troupe.tx.TxSettings;
-import dev.troupe.tx.TxSetup;
-import dev.troupe.tx.Unfinished;
+import dev.troupe.tx.node.MemberRoutes;
 import dev.troupe.tx.site.Hints;
 import dev.troupe.tx.site.SiteNetwork;
 import java.security.SecureRandom;
@@ -20,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The coordinator as one of the masters of Troupe's own nodes, for {@code TxApplication}s. Every
  * voter starts it once.
  */
+@InternalApi
 public final class HostedCoordinator {
   /** What the coordinator cannot end by itself, or is just ending. */
   public record Backlog(List<Unfinished> unfinished, List<HeuristicOutcome> heuristics) {}

@@ -1,9 +1,5 @@
-package dev.troupe.frangipani.petal.manager;
+package dev.troupe.frangipani.petal;
 
-import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.frangipani.petal.ManagerCommand;
-import dev.troupe.frangipani.petal.PetalMap;
-import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.DeleteSnapshot;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
@@ -11,8 +7,9 @@ import dev.troupe.frangipani.petal.PetalMessage.HasGeneration;
 import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
 import dev.troupe.frangipani.petal.PetalMessage.ManagerBehind;
 import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
-import dev.troupe.frangipani.petal.PetalSettings;
-import dev.troupe.frangipani.petal.Server;
+import dev.troupe.frangipani.petal.manager.Liveness;
+import dev.troupe.frangipani.petal.manager.PetalRules;
+import dev.troupe.frangipani.petal.manager.ServersAhead;
 import dev.troupe.net.Address;
 import dev.troupe.net.GuardedMaster;
 import dev.troupe.net.Network;
@@ -24,6 +21,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -38,7 +36,11 @@ import org.slf4j.LoggerFactory;
  * map. On the replicated journal a Raft group agrees on them, and a deposed manager can add none.
  * Reads and writes of blocks do not need it.
  */
+@InternalApi
 public final class PetalManager extends GuardedMaster<ManagerCommand, PetalMap, PetalMap> {
+
+  /** Its name in the network and in the journal. */
+  public static final String NAME = PetalMessage.MANAGER;
 
   private enum Tick implements ManagerCommand {
     INSTANCE

@@ -1,7 +1,7 @@
-package dev.troupe.frangipani.petal.store;
+package dev.troupe.frangipani.petal;
 
-import dev.troupe.frangipani.petal.KeyRange;
-import dev.troupe.frangipani.petal.Version;
+import dev.troupe.frangipani.petal.store.BlockStore;
+import dev.troupe.frangipani.petal.store.Label;
 import dev.troupe.journal.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,14 +13,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A folder that has never had a block: it has only the disk's number, and needs no RocksDB until
  * its first write. The {@link FolderStore} then takes the number and deletes the file, before it
  * acknowledges anything. So a folder that loses its store cannot pass for the same, empty disk.
  */
-final class UnusedFolder implements BlockStore {
-  static final String FILE = "unused";
+@InternalApi
+public final class UnusedFolder implements BlockStore {
+  public static final String FILE = "unused";
   private static final String DRAFT = FILE + ".new";
 
   private final Path folder;

@@ -1,7 +1,8 @@
-package dev.troupe.zookeeper.server;
+package dev.troupe.zookeeper;
 
 import java.util.List;
 import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How one member's server stands.
@@ -13,6 +14,7 @@ import java.util.SortedMap;
  * @param clients empty unless {@link Detail#CLIENTS} or more was asked for
  * @param ephemeralPaths by session; empty unless {@link Detail#PATHS} was asked for
  */
+@InternalApi
 public record ServerReport(
     long zxid,
     long znodes,

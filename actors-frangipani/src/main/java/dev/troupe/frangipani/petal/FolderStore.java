@@ -1,10 +1,15 @@
-package dev.troupe.frangipani.petal.store;
+package dev.troupe.frangipani.petal;
 
-import dev.troupe.frangipani.petal.BlockKey;
-import dev.troupe.frangipani.petal.KeyRange;
-import dev.troupe.frangipani.petal.Version;
+import dev.troupe.frangipani.petal.store.BlockStore;
+import dev.troupe.frangipani.petal.store.Header;
+import dev.troupe.frangipani.petal.store.Inspection;
+import dev.troupe.frangipani.petal.store.Label;
+import dev.troupe.frangipani.petal.store.LabelFile;
+import dev.troupe.frangipani.petal.store.PhysicalMap;
 import dev.troupe.frangipani.petal.store.PhysicalMap.Access;
 import dev.troupe.frangipani.petal.store.PhysicalMap.Batch;
+import dev.troupe.frangipani.petal.store.Row;
+import dev.troupe.frangipani.petal.store.SlotFile;
 import dev.troupe.journal.Disk;
 import dev.troupe.journal.rocks.NativeLibrary;
 import dev.troupe.journal.rocks.RocksRecovery;
@@ -20,6 +25,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +35,13 @@ import org.slf4j.LoggerFactory;
  * in slots of one file, where no compaction copies them. A slot is never overwritten while the map
  * names it, so a crash tears no block.
  */
+@InternalApi
 public final class FolderStore implements BlockStore {
   private static final Logger LOG = LoggerFactory.getLogger(FolderStore.class);
   private static final int SHORT_BYTES = 16 << 10;
 
   /** An operator makes this file to have the store forget its epoch. */
-  static final String ACCEPT_OLDER_MAP = "accept-older-map";
+  public static final String ACCEPT_OLDER_MAP = "accept-older-map";
 
   private final Path folder;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
@@ -63,7 +70,7 @@ public final class FolderStore implements BlockStore {
     return UnusedFolder.open(folder);
   }
 
-  static FolderStore open(Path folder, SlotFile.Reader reader) throws IOException {
+  public static FolderStore open(Path folder, SlotFile.Reader reader) throws IOException {
     FolderStore store = new FolderStore(folder);
     try {
       Disk.real().createFolders(folder);
