@@ -96,7 +96,7 @@ record PortClients(Place node, Optional<Login> login) {
         it -> config.ssl(true).sslSocketFactory(it.tls().getSocketFactory()).password(it.secret()));
     Jedis jedis = new Jedis(HostAndPort.from(address("redis")), config.build());
     byte[] key = {'k'};
-    return new Calls(value -> jedis.set(key, value), () -> jedis.get(key), jedis::close);
+    return new Calls(value -> jedis.set(key, value), () -> jedis.get(key), jedis);
   }
 
   Client zooKeeper() throws IOException, InterruptedException {
@@ -117,9 +117,7 @@ record PortClients(Place node, Optional<Login> login) {
       throw new IOException(e);
     }
     return new Calls(
-        value -> client.setData("/k", value, -1),
-        () -> client.getData("/k", false, null),
-        client::close);
+        value -> client.setData("/k", value, -1), () -> client.getData("/k", false, null), client);
   }
 
   Client memcached() throws IOException {
@@ -143,7 +141,7 @@ record PortClients(Place node, Optional<Login> login) {
           line(in, "END");
           return value;
         },
-        socket::close);
+        socket);
   }
 
   private static void set(Socket socket, InputStream in, byte[] value) throws IOException {
@@ -196,7 +194,7 @@ record PortClients(Place node, Optional<Login> login) {
               return row.next() ? row.getBytes(1) : new byte[0];
             }
           },
-          sql::close);
+          sql);
     } catch (SQLException e) {
       throw new IOException(e);
     }
@@ -278,7 +276,7 @@ record PortClients(Place node, Optional<Login> login) {
     return new Calls(
         value -> Sftp.sync((SftpFileSystem) file.getFileSystem(), Files.write(file, value)),
         () -> Files.readAllBytes(file),
-        sftp::close);
+        sftp);
   }
 
   private static byte[] bytes(String text) {
