@@ -1,2 +1,2 @@
-/** What routers, members and the manager say to each other. Begin at {@code CraqMessage}. */
+/** The messages of routers, members and the manager. Begin at {@code CraqMessage}. */
 package dev.troupe.craq.protocol;

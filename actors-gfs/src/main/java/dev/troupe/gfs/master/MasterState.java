@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
-/** What the master does in every state: it queues messages, and recovers if its journal fails. */
+/** Queues messages in every state of the master, and recovers if its journal fails. */
 abstract sealed class MasterState extends AbstractBehavior<MasterCommand>
     permits Recovering, Active {
 
