@@ -1,10 +1,10 @@
 package dev.troupe.app.frangipani;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.client.DataPortAccess;
 import dev.troupe.app.json.Json;
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.SocketClient;
 import dev.troupe.app.status.KnownCluster;
 import java.io.IOException;
 import java.time.Duration;

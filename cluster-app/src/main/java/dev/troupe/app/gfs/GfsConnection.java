@@ -1,12 +1,12 @@
 package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.Fallback;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.client.CommandLane;
 import dev.troupe.app.client.DataPortAccess;
 import dev.troupe.app.place.Place;
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.Fallback;
-import dev.troupe.app.socket.SocketClient;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.FileKind;

@@ -1,7 +1,7 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.Gateway;
-import dev.troupe.app.gateway.Gateway.Request;
+import dev.troupe.app.calls.Gateway;
+import dev.troupe.app.calls.Gateway.Request;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.cluster.Once;

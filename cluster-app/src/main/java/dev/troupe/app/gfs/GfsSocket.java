@@ -1,8 +1,8 @@
 package dev.troupe.app.gfs;
 
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.NodeSocket;
 import dev.troupe.app.node.settings.NodeSettings;
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.common.SharedName;

@@ -1,6 +1,6 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.GatewayClient;
+import dev.troupe.app.calls.GatewayClient;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.Refusal;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.GatewayClient;
-import dev.troupe.app.gateway.GatewayClient.Reply;
+import dev.troupe.app.calls.GatewayClient;
+import dev.troupe.app.calls.GatewayClient.Reply;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.Balancing;
 import dev.troupe.gfs.CheckedFiles;

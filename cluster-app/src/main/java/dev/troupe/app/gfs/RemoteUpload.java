@@ -1,7 +1,7 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.GatewayClient;
-import dev.troupe.app.gateway.GatewayClient.Reply;
+import dev.troupe.app.calls.GatewayClient;
+import dev.troupe.app.calls.GatewayClient.Reply;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;

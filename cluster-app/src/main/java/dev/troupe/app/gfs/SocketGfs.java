@@ -1,8 +1,8 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.Fallback;
-import dev.troupe.app.socket.SocketClient;
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.Fallback;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;

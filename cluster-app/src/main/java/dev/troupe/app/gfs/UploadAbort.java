@@ -1,7 +1,7 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.GatewayClient;
-import dev.troupe.app.gateway.GatewayClient.Reply;
+import dev.troupe.app.calls.GatewayClient;
+import dev.troupe.app.calls.GatewayClient.Reply;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

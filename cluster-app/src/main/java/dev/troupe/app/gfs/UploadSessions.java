@@ -1,6 +1,6 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.gateway.Gateway;
+import dev.troupe.app.calls.Gateway;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;

@@ -2,12 +2,12 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.OwnThread;
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.Fallback;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.client.DataPortAccess;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.place.Place;
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.Fallback;
-import dev.troupe.app.socket.SocketClient;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;

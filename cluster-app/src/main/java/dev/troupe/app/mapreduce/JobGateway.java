@@ -1,7 +1,7 @@
 package dev.troupe.app.mapreduce;
 
-import dev.troupe.app.gateway.Gateway;
-import dev.troupe.app.gateway.Gateway.Request;
+import dev.troupe.app.calls.Gateway;
+import dev.troupe.app.calls.Gateway.Request;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;

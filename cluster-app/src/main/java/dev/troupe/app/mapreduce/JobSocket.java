@@ -1,6 +1,6 @@
 package dev.troupe.app.mapreduce;
 
-import dev.troupe.app.socket.NodeSocket;
+import dev.troupe.app.calls.NodeSocket;
 import dev.troupe.gfs.common.GfsAudit;
 import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.MapReduceClient;

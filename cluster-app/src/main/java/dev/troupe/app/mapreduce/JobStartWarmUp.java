@@ -1,8 +1,8 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.app.calls.NodeSocket;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.place.Place;
-import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.mapreduce.cluster.PrivateJobs;
 import dev.troupe.mapreduce.jobs.WordCount;

@@ -1,12 +1,12 @@
 package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.gateway.Gateway;
+import dev.troupe.app.calls.Gateway;
+import dev.troupe.app.calls.NodeSocket;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
-import dev.troupe.app.socket.NodeSocket;
 import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.MapReduceNode;

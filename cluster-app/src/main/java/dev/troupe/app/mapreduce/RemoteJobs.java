@@ -2,8 +2,8 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.gateway.GatewayClient;
-import dev.troupe.app.gateway.GatewayClient.Reply;
+import dev.troupe.app.calls.GatewayClient;
+import dev.troupe.app.calls.GatewayClient.Reply;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.mapreduce.JobRefusedException;

@@ -5,10 +5,10 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.app.calls.Call;
+import dev.troupe.app.calls.NodeSocket;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.place.Place;
-import dev.troupe.app.socket.Call;
-import dev.troupe.app.socket.NodeSocket;
-import dev.troupe.app.socket.SocketClient;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;

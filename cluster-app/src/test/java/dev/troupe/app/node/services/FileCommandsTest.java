@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.DraftNames;
+import dev.troupe.app.calls.NodeSocket;
+import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.frangipani.SocketWorkstation;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.place.Place;
-import dev.troupe.app.socket.NodeSocket;
-import dev.troupe.app.socket.SocketClient;
 import dev.troupe.app.status.ClusterFile;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.status.StatusClient;

@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.mapreduce.task.type.Codecs;

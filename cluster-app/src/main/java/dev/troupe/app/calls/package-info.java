@@ -4,4 +4,4 @@
  * {@link dev.troupe.app.node.http.LongCalls}. Readers pass over fields that they do not know, so
  * commands and nodes may be of different releases.
  */
-package dev.troupe.app.gateway;
+package dev.troupe.app.calls;

@@ -1,4 +1,4 @@
-package dev.troupe.app.gateway;
+package dev.troupe.app.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

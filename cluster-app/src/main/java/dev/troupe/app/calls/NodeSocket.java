@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import dev.troupe.app.disk.Disk;
 import dev.troupe.gfs.Gfs;

@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;

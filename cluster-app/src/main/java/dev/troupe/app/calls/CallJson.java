@@ -1,4 +1,4 @@
-package dev.troupe.app.gateway;
+package dev.troupe.app.calls;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonSetter;

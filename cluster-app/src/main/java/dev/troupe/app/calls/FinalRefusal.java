@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;

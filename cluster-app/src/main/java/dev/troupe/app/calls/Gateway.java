@@ -1,4 +1,4 @@
-package dev.troupe.app.gateway;
+package dev.troupe.app.calls;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.NodeContext;

@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.json.JsonTrees;

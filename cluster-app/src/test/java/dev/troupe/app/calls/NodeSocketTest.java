@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.troupe.app.socket;
+package dev.troupe.app.calls;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
