@@ -1,6 +1,5 @@
 package dev.troupe.app.calls;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.http.LongCalls;
@@ -11,12 +10,13 @@ import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -24,7 +24,7 @@ import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** Serves one service's calls at {@code /ROLE/NAME}. Each call checks its user's rights itself. */
+/** Serves a service's interfaces to logins, in the form of {@link CallJson}. */
 public final class Gateway implements AutoCloseable {
 
   /** Three commands at full speed, and the reserve. Further ones wait, or go to another node. */
@@ -32,12 +32,6 @@ public final class Gateway implements AutoCloseable {
 
   /** A job's description, or a merge with the longest paths that the master takes. */
   private static final int MAX_BYTES = 8 << 20;
-
-  /** Carries out one call, and answers it. It may block. */
-  @FunctionalInterface
-  public interface Work {
-    void run(Request request) throws IOException;
-  }
 
   /** The call has had no effect, and may be repeated soon. */
   public static final class Busy extends RuntimeException {
@@ -66,13 +60,16 @@ public final class Gateway implements AutoCloseable {
             MAX_CALLS);
   }
 
-  /** Adds a call whose result is one value. */
-  public void on(String name, Function<Request, CompletionStage<?>> call) {
-    onRequest(name, request -> request.answer(call.apply(request)));
-  }
-
-  public void onRequest(String name, Work work) {
-    paths.put("/" + role + "/" + name, call -> serve(call, work));
+  /**
+   * Adds all methods of an interface.
+   *
+   * @param calls gives the implementation for a user and her address, which must check her rights
+   */
+  public <T> Gateway serve(Class<T> api, BiFunction<Login, Origin, T> calls) {
+    for (Method method : api.getMethods()) {
+      paths.put(CallJson.path(role, method), request -> carryOut(request, method, calls));
+    }
+    return this;
   }
 
   /** For {@link NodeService.Running#routes}, once all calls are added. */
@@ -80,118 +77,70 @@ public final class Gateway implements AutoCloseable {
     return Map.of("/" + role, calls.route(paths).permitting((user, request) -> user.isValid()));
   }
 
-  private void serve(LongCalls.Call call, Work work) throws IOException {
+  private void carryOut(LongCalls.Call request, Method method, BiFunction<Login, Origin, ?> calls)
+      throws IOException {
     Login user =
-        call.user()
+        request
+            .user()
             .orElseThrow(
                 () -> new IllegalArgumentException("this needs a user, and the cluster has none"));
-    ByteString body = ByteString.fromArrayUnsafe(call.body().readNBytes(MAX_BYTES + 1));
+    ByteString body = ByteString.fromArrayUnsafe(request.body().readNBytes(MAX_BYTES + 1));
     if (Users.get(system).gate().isClosed("gfs")) { // jobs use its files, too
       throw new IOException(RestoreGate.WHY);
-    }
-    int end = body.indexOf((byte) '\n', 0);
-    if (body.size() > MAX_BYTES || end < 0) {
-      throw new IllegalArgumentException("a call is a line of JSON and its bytes, of up to 8 MiB");
+    } else if (body.size() > MAX_BYTES) {
+      throw new IllegalArgumentException("a call has up to 8 MiB");
     }
     try {
-      JsonNode arguments = CallJson.MAPPER.readTree(body.take(end).toArray());
-      work.run(new Request(call, user, arguments, body.drop(end + 1)));
+      Object result = CallJson.call(method, body).on(calls.apply(user, request.origin()));
+      if (result instanceof Source<?, ?> elements) {
+        stream(request, elements);
+      } else {
+        answer(request, await(request, (CompletionStage<?>) result));
+      }
     } catch (GfsException refused) {
-      call.answer(Map.of("gfs", CallJson.MAPPER.valueToTree(refused.parts())));
+      request.answer(Map.of("gfs", CallJson.MAPPER.valueToTree(refused.parts())));
     } catch (JobRefusedException refused) {
-      call.answer(Map.of("job", refused.getMessage(), "again", refused.mayAskAgain()));
+      request.answer(Map.of("job", refused.getMessage(), "again", refused.mayAskAgain()));
+    }
+  }
+
+  /** Cancels the stage if the command has gone: no job may start after its Ctrl-C. */
+  private static <T> T await(LongCalls.Call request, CompletionStage<T> stage) throws IOException {
+    CompletableFuture<T> result = stage.toCompletableFuture();
+    try {
+      return request.await(result);
+    } finally {
+      result.cancel(false);
+    }
+  }
+
+  /** Bytes travel as they are, and any other value as JSON. */
+  private static void answer(LongCalls.Call request, Object value) throws IOException {
+    if (value instanceof ByteString content) {
+      request.answerWith(content.size()).write(content.toArrayUnsafe());
+    } else {
+      request.answer(
+          Map.of("value", CallJson.MAPPER.valueToTree(value instanceof Done ? true : value)));
+    }
+  }
+
+  /** Sends each element as the command takes it. */
+  private <T> void stream(LongCalls.Call request, Source<T, ?> elements) throws IOException {
+    SinkQueueWithCancel<T> queue = elements.runWith(Sink.queue(), system);
+    try {
+      for (Optional<T> next = await(request, queue.pull());
+          next.isPresent();
+          next = await(request, queue.pull())) {
+        request.send(CallJson.MAPPER.valueToTree(next.get()));
+      }
+      answer(request, Done.done());
+    } finally {
+      queue.cancel();
     }
   }
 
   @Override
   public void close() {
     calls.close();
-  }
-
-  /** One call. */
-  public final class Request {
-    private final LongCalls.Call call;
-    private final Login user;
-    private final JsonNode arguments;
-    private final ByteString bytes;
-
-    private Request(LongCalls.Call call, Login user, JsonNode arguments, ByteString bytes) {
-      this.call = call;
-      this.user = user;
-      this.arguments = arguments;
-      this.bytes = bytes;
-    }
-
-    public Login user() {
-      return user;
-    }
-
-    /** The user and her address, for the audit log. */
-    public Origin origin() {
-      return call.origin();
-    }
-
-    public ByteString bytes() {
-      return bytes;
-    }
-
-    public <T> T get(int position, Class<T> type) {
-      return CallJson.read(arguments.get(position), type);
-    }
-
-    public String text(int position) {
-      return get(position, String.class);
-    }
-
-    public long number(int position) {
-      return get(position, Long.class);
-    }
-
-    /** A number from 0 to the limit. */
-    public int count(int position, int max) {
-      long count = number(position);
-      if (count < 0 || count > max) {
-        throw new IllegalArgumentException("a call takes 0 to " + max + " here, not " + count);
-      }
-      return (int) count;
-    }
-
-    public boolean flag(int position) {
-      return get(position, Boolean.class);
-    }
-
-    /** Cancels the stage if the command has gone: no job may start after its Ctrl-C. */
-    public <T> T await(CompletionStage<T> stage) throws IOException {
-      CompletableFuture<T> result = stage.toCompletableFuture();
-      try {
-        return call.await(result);
-      } finally {
-        result.cancel(false);
-      }
-    }
-
-    /** Bytes travel as they are, and any other value as JSON. */
-    public void answer(CompletionStage<?> stage) throws IOException {
-      Object value = await(stage);
-      if (value instanceof ByteString content) {
-        call.answerWith(content.size()).write(content.toArrayUnsafe());
-      } else {
-        call.answer(
-            Map.of("value", CallJson.MAPPER.valueToTree(value instanceof Done ? true : value)));
-      }
-    }
-
-    /** Sends each element as the command takes it. */
-    public <T> void answer(Source<T, ?> elements) throws IOException {
-      SinkQueueWithCancel<T> queue = elements.runWith(Sink.queue(), system);
-      try {
-        for (Optional<T> next = await(queue.pull()); next.isPresent(); next = await(queue.pull())) {
-          call.send(CallJson.MAPPER.valueToTree(next.get()));
-        }
-        call.answer(Map.of("value", true));
-      } finally {
-        queue.cancel();
-      }
-    }
   }
 }

@@ -14,10 +14,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,8 +24,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Source;
@@ -59,19 +59,12 @@ public final class GatewayClient {
     }
   }
 
-  /** A call's result, and the node that has given it. */
-  public record Reply(JsonNode value, ByteString bytes, Place node) {
-    public <T> T as(Class<T> type) {
-      return CallJson.read(value, type);
-    }
+  private record Reply(Object value, Place node) {}
 
-    public <T> List<T> asListOf(Class<T> type) {
-      return CallJson.readList(value, type);
-    }
-  }
-
-  private record Request(
-      String name, List<?> arguments, ByteString bytes, Consumer<JsonNode> parts) {}
+  /**
+   * @param parts takes the elements of a stream
+   */
+  private record Request(Call call, Consumer<JsonNode> parts) {}
 
   private final List<Place> nodes;
   private final String role;
@@ -88,53 +81,59 @@ public final class GatewayClient {
     this.current = nodes.get(0);
   }
 
-  /** For a call that does no harm when it runs twice. */
-  public CompletionStage<Reply> call(String name, Object... arguments) {
-    return send(name, ByteString.emptyByteString(), arguments);
+  /** For calls that do no harm when they run twice. */
+  public <T> T proxy(Class<T> api) {
+    return Call.proxy(api, call -> call.streams() ? stream(call) : call(call));
   }
 
-  /** As {@link #call}, with bytes behind the arguments. */
-  public CompletionStage<Reply> send(String name, ByteString bytes, Object... arguments) {
-    return begin(new Request(name, List.of(arguments), bytes, part -> {}), nodes, () -> true);
+  /** Makes a call that does no harm when it runs twice, and is no stream. */
+  public CompletionStage<Object> call(Call call) {
+    return begin(call, nodes, true).thenApply(Reply::value);
   }
 
-  /**
-   * Fails with {@link BrokenOff} once a node may have had the call.
-   *
-   * @param node empty if any will do
-   */
-  public CompletionStage<Reply> sendOnce(
-      Optional<Place> node, String name, ByteString bytes, Object... arguments) {
-    Request request = new Request(name, List.of(arguments), bytes, part -> {});
-    return begin(request, node.map(List::of).orElse(nodes), () -> false);
+  /** Its calls fail with {@link BrokenOff} once a node may have had them. */
+  public <T> T unrepeated(Class<T> api) {
+    return Call.proxy(api, call -> begin(call, nodes, false).thenApply(Reply::value));
   }
 
-  /** The elements that a call answers. It goes to another node only before the first of them. */
-  public <T> Source<T, NotUsed> stream(Class<T> type, String name, Object... arguments) {
-    return Source.<T>queue(1, OverflowStrategy.backpressure())
+  /** Its first call goes to any node. The others are {@link #unrepeated}, and go to that node. */
+  public <T> T session(Class<T> api) {
+    AtomicReference<Place> node = new AtomicReference<>();
+    return Call.proxy(
+        api,
+        call ->
+            (node.get() == null
+                    ? begin(call, nodes, true)
+                    : begin(call, List.of(node.get()), false))
+                .thenApply(
+                    reply -> {
+                      node.set(reply.node());
+                      return reply.value();
+                    }));
+  }
+
+  /** It goes to another node only before the first element. */
+  private Source<Object, NotUsed> stream(Call call) {
+    return Source.queue(1, OverflowStrategy.backpressure())
         .mapMaterializedValue(
             queue -> {
-              threads.execute(() -> fill(queue, type, name, List.of(arguments)));
+              threads.execute(() -> fill(queue, call));
               return NotUsed.getInstance();
             });
   }
 
-  private <T> void fill(
-      SourceQueueWithComplete<T> queue, Class<T> type, String name, List<?> arguments) {
+  private void fill(SourceQueueWithComplete<Object> queue, Call call) {
     AtomicBoolean begun = new AtomicBoolean();
     Consumer<JsonNode> parts =
         part -> {
           begun.set(true);
-          T element = CallJson.read(part, type);
+          Object element = CallJson.read(part, call.resultType());
           if (!queue.offer(element).toCompletableFuture().join().isEnqueued()) {
             throw new CancellationException("nobody reads on");
           }
         };
     try {
-      repeat(
-          new Request(name, arguments, ByteString.emptyByteString(), parts),
-          nodes,
-          () -> !begun.get());
+      repeat(new Request(call, parts), nodes, () -> !begun.get());
       queue.complete();
     } catch (BrokenOff e) {
       queue.fail(new CommandFailure(ExitCode.NOBODY, e.getMessage() + "; run the command again"));
@@ -144,9 +143,9 @@ public final class GatewayClient {
   }
 
   /** Completes on another thread, since a caller's next step may wait for further calls. */
-  private CompletionStage<Reply> begin(
-      Request request, List<Place> among, BooleanSupplier repeatable) {
-    return CompletableFuture.supplyAsync(() -> repeat(request, among, repeatable), turns)
+  private CompletionStage<Reply> begin(Call call, List<Place> among, boolean repeatable) {
+    Request request = new Request(call, part -> {});
+    return CompletableFuture.supplyAsync(() -> repeat(request, among, () -> repeatable), turns)
         .whenCompleteAsync((reply, failure) -> {}, threads);
   }
 
@@ -210,28 +209,25 @@ public final class GatewayClient {
 
   private Reply post(Place node, Request request, CompletableFuture<Void> sent) {
     try {
-      byte[] line =
-          (CallJson.MAPPER.writeValueAsString(request.arguments()) + "\n")
-              .getBytes(StandardCharsets.UTF_8);
+      ByteString bytes = CallJson.body(request.call());
       ServiceClient.Body body =
           out -> {
-            out.write(line);
-            out.write(request.bytes().toArrayUnsafe());
+            bytes.asInputStream().transferTo(out);
             out.flush();
             sent.complete(null);
           };
-      String path = "/" + role + "/" + request.name();
-      long length = (long) line.length + request.bytes().size();
+      String path = CallJson.path(role, request.call().method());
       try (var answer =
-          new ServiceClient(node, role, SILENCE).open(path, length, body, request.parts())) {
-        return reply(node, answer.result(), answer.rest().readAllBytes());
+          new ServiceClient(node, role, SILENCE).open(path, bytes.size(), body, request.parts())) {
+        return new Reply(
+            value(request.call(), answer.result(), answer.rest().readAllBytes()), node);
       }
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.NOBODY, node.name() + " has broken off: " + e, e);
     }
   }
 
-  private static Reply reply(Place node, JsonNode result, byte[] rest) throws IOException {
+  private static Object value(Call call, JsonNode result, byte[] rest) throws IOException {
     if (result.has("gfs")) {
       throw new GfsException(
           CallJson.MAPPER.treeToValue(result.get("gfs"), GfsException.Parts.class));
@@ -239,7 +235,11 @@ public final class GatewayClient {
       throw new JobRefusedException(result.path("again").asBoolean(), result.get("job").asText());
     } else if (rest.length != result.path("bytes").asInt()) {
       throw new EOFException("the answer ends early");
+    } else if (call.streams() || call.resultType().equals(Done.class)) {
+      return Done.done();
     }
-    return new Reply(result.get("value"), ByteString.fromArrayUnsafe(rest), node);
+    return call.resultType().equals(ByteString.class)
+        ? ByteString.fromArrayUnsafe(rest)
+        : CallJson.read(result.get("value"), call.resultType());
   }
 }

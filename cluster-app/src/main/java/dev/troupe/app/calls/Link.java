@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.task.child.Frames;
 import dev.troupe.mapreduce.task.type.Codecs;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -62,7 +61,7 @@ final class Link implements AutoCloseable {
         limit,
         () -> {
           write(String.class, call.method().toString());
-          write(long.class, call.ticket());
+
           Type[] types = call.method().getGenericParameterTypes();
           for (int i = 0; i < types.length; i++) {
             write(types[i], call.arguments().get(i));
@@ -77,7 +76,7 @@ final class Link implements AutoCloseable {
       signal = (Signal) read(Signal.class);
     }
     return signal == Signal.RESULT
-        ? CompletableFuture.completedFuture(read(resultType(call)))
+        ? CompletableFuture.completedFuture(read(call.resultType()))
         : CompletableFuture.failedFuture(((FinalRefusal) read(FinalRefusal.class)).exception());
   }
 
@@ -115,26 +114,22 @@ final class Link implements AutoCloseable {
     if (method == null) {
       throw new IOException("the socket does not take " + name);
     }
-    long ticket = (Long) read(long.class);
+
     List<Object> arguments = new ArrayList<>();
     for (Type type : method.getGenericParameterTypes()) {
       arguments.add(read(type));
     }
-    return new Call(method, arguments, ticket);
+    return new Call(method, arguments);
   }
 
   void answer(Call call, Object result) throws IOException {
     write(Signal.class, Signal.RESULT);
-    write(resultType(call), result);
+    write(call.resultType(), result);
   }
 
   void refuse(FinalRefusal refusal) throws IOException {
     write(Signal.class, Signal.REFUSAL);
     write(FinalRefusal.class, refusal);
-  }
-
-  private static Type resultType(Call call) {
-    return ((ParameterizedType) call.method().getGenericReturnType()).getActualTypeArguments()[0];
   }
 
   private void write(Type type, Object value) throws IOException {

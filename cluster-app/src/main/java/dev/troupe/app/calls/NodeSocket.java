@@ -36,8 +36,8 @@ import java.util.zip.CheckedInputStream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lends one of a node's clients to commands. It is a Unix domain socket in a folder that only the
- * node's user may enter.
+ * Serves an interface to the commands of this machine. It is a Unix domain socket in a folder that
+ * only the node's user may enter.
  *
  * <p>It is only a short cut: whatever goes wrong, the connection ends, and the command asks again
  * over the data lane.

@@ -1,7 +1,13 @@
 /**
- * Lets a node make the calls of a command that has only a login, with that user's rights. A call is
- * a POST whose body is a JSON array of arguments, a line feed, and any bytes. Its answer is that of
- * {@link dev.troupe.app.node.http.LongCalls}. Readers pass over fields that they do not know, so
- * commands and nodes may be of different releases.
+ * Lets a node make a command's calls, so that the command needs no ActorSystem and no data port. A
+ * service declares its calls as a Java interface, and each {@link dev.troupe.app.calls.Call} of it
+ * travels by one of two transports.
+ *
+ * <ul>
+ *   <li>{@link dev.troupe.app.calls.NodeSocket} is a Unix domain socket for the node's own account.
+ *       It serves only commands of its own build, and so needs no JSON, which is slow to load.
+ *   <li>{@link dev.troupe.app.calls.Gateway} takes HTTP from any machine and release, and makes
+ *       each call with its user's rights.
+ * </ul>
  */
 package dev.troupe.app.calls;

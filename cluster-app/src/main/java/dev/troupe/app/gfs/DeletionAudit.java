@@ -19,35 +19,24 @@ import java.util.function.Supplier;
  */
 record DeletionAudit(Audit audit, Origin by, Gfs files) {
 
-  /** Takes the name of a method of {@link Gfs}. Any change but a deletion just runs. */
-  CompletionStage<?> around(
-      String method, Supplier<String> path, Supplier<CompletionStage<?>> change) {
-    return switch (method) {
-      case "purge" -> recorded(change, GfsAudit.purged(by, path.get()));
-      case "delete", "deleteForGood" ->
-          deleting(path.get(), method.equals("deleteForGood"), change);
-      default -> change.get();
-    };
-  }
-
-  private CompletionStage<?> recorded(Supplier<CompletionStage<?>> change, AuditEvent event) {
-    return audit.recordAfter(change.get(), event, GfsException::hadNoEffect);
+  <T> CompletionStage<T> recorded(CompletionStage<T> change, AuditEvent event) {
+    return audit.recordAfter(change, event, GfsException::hadNoEffect);
   }
 
   /** Once the result is cancelled, as by Ctrl-C, the deletion is neither begun nor repeated. */
-  private CompletionStage<?> deleting(
-      String path, boolean forGood, Supplier<CompletionStage<?>> change) {
+  <T> CompletionStage<T> of(String path, boolean forGood, Supplier<CompletionStage<T>> change) {
     Optional<AuditEvent> event = GfsAudit.deleted(by, path, forGood);
     if (event.isEmpty()) {
       return change.get();
     }
     CompletableFuture<Boolean> check = isFolder(path).toCompletableFuture();
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    CompletableFuture<?> result =
+    CompletableFuture<T> result =
         check.thenCompose(
             isFolder -> {
-              CompletableFuture<?> deletion =
-                  (isFolder ? recorded(change, event.get()) : change.get()).toCompletableFuture();
+              CompletableFuture<T> deletion =
+                  (isFolder ? recorded(change.get(), event.get()) : change.get())
+                      .toCompletableFuture();
               var unused = ended.thenRun(() -> deletion.cancel(false));
               return deletion;
             });

@@ -3,6 +3,7 @@ package dev.troupe.app.gfs;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.calls.Call;
 import dev.troupe.app.calls.Fallback;
+import dev.troupe.app.calls.GatewayClient;
 import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.client.CommandLane;
 import dev.troupe.app.client.DataPortAccess;
@@ -60,7 +61,7 @@ public final class GfsConnection implements AutoCloseable {
 
   private GfsConnection(SocketGfs node) {
     this.lane = () -> node.lane().lane.get();
-    this.gfs = node.gfs();
+    this.gfs = node;
     this.borrowed = Optional.of(node);
   }
 
@@ -83,9 +84,10 @@ public final class GfsConnection implements AutoCloseable {
     for (Place node : cluster.places()) {
       Optional<SocketClient> socket =
           SocketClient.to(
-              GfsSocket.path(node.data(), node.name(), node.http()), SocketClient.LIMITS);
+              GfsForCommands.socketPath(node.data(), node.name(), node.http()),
+              SocketClient.LIMITS);
       if (socket.isPresent()) {
-        return new GfsConnection(new SocketGfs(socket.get(), () -> open(cluster)));
+        return new GfsConnection(new SocketGfs(socket.get(), new Fallback<>(() -> open(cluster))));
       }
     }
     return open(cluster);
@@ -93,12 +95,12 @@ public final class GfsConnection implements AutoCloseable {
 
   /** Has the nodes make all calls, with the rights of the command's user. */
   public static GfsConnection throughGateway(KnownCluster cluster) {
-    return new GfsConnection(new RemoteGfs(cluster));
+    return new GfsConnection(new RemoteGfs(new GatewayClient(cluster, GfsService.NAME)));
   }
 
   /** Begins to load what {@link #throughNode} needs. */
   public static void prepare() {
-    SocketClient.prepare(() -> Call.proxy(Gfs.class, call -> null));
+    SocketClient.prepare(() -> Call.proxy(GfsCalls.Trusted.class, call -> null));
   }
 
   /** Sends all further calls over the data lane, where they do not block. */
@@ -112,7 +114,7 @@ public final class GfsConnection implements AutoCloseable {
         && file.length() <= GfsLimits.PIECE) {
       return Optional.of(await(gfs.readAt(file, 0, (int) file.length())));
     }
-    return borrowed.flatMap(node -> node.read(file));
+    return borrowed.flatMap(node -> node.readSmall(file));
   }
 
   Gfs connectNamedBy(RandomGenerator random) {
@@ -147,7 +149,7 @@ public final class GfsConnection implements AutoCloseable {
 
   /** The file system. */
   public Gfs gfs() {
-    return gfs;
+    return borrowed.map(SocketGfs::current).orElse(gfs);
   }
 
   /** Carries messages to the nodes. */

@@ -1,6 +1,7 @@
 package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.calls.Gateway;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
@@ -39,15 +40,15 @@ final class GfsPart implements NodeService.Running {
   private final LossAlarm alarm = new LossAlarm(System::nanoTime);
   private final Cancellable tell;
   private final int maxReplicas;
-  private final GfsGateway gateway;
+  private final Gateway gateway;
   private final FileContents contents;
   private final RiskySettings risky;
 
-  GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
+  GfsPart(NodeContext node, GfsNode gfs, Gateway gateway, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
     this.gfs = gfs;
     this.webHdfs = webHdfs;
-    this.gateway = new GfsGateway(node, gfs);
+    this.gateway = gateway;
     ActorSystem<?> system = node.system();
     contents = new FileContents(system);
     risky = new RiskySettings(system.settings().config(), node.settings().data());

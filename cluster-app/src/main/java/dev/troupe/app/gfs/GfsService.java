@@ -23,8 +23,6 @@ import dev.troupe.gfs.cluster.ChunkHandover;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.Address;
-import dev.troupe.net.audit.Audit;
-import dev.troupe.net.users.Users;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -95,14 +93,9 @@ public final class GfsService implements NodeService {
     GfsNode gfs = GfsNode.get(node.system());
     RetiringNodes retiring = RetiringNodes.of(node.system());
     gfs.onMasterStatus(now -> retiring.set(now.retiring().stream().map(Retirement::node).toList()));
-    ClusterNode.get(node.system())
-        .atStop(
-            GfsSocket.open(
-                node.settings(),
-                gfs,
-                Audit.get(node.system()),
-                () -> Users.get(node.system()).gate().isClosed(NAME)));
-    return new GfsPart(node, gfs, WebHdfsPort.open(node, gfs));
+    GfsForCommands commands = new GfsForCommands(node, gfs);
+    ClusterNode.get(node.system()).atStop(commands.openSocket());
+    return new GfsPart(node, gfs, commands.openGateway(), WebHdfsPort.open(node, gfs));
   }
 
   @Override

@@ -1,12 +1,10 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.calls.GatewayClient;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.Refusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,15 +19,16 @@ final class RecordBatches {
 
   private record Waiting(String path, ByteString record, CompletableFuture<Done> appended) {}
 
-  private final GatewayClient client;
+  private final UploadCalls node;
 
   /** Its callers bound it, by the number of appends that they have under way. */
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   private boolean sending;
 
-  RecordBatches(GatewayClient client) {
-    this.client = client;
+  /** Takes calls that are not repeated. */
+  RecordBatches(UploadCalls node) {
+    this.node = node;
   }
 
   synchronized CompletionStage<Done> append(String path, ByteString record) {
@@ -58,8 +57,7 @@ final class RecordBatches {
       batch.add(waiting.remove());
     }
     List<Integer> lengths = batch.stream().map(one -> one.record().size()).toList();
-    client
-        .sendOnce(Optional.empty(), "append", bytes, path, lengths)
+    node.append(path, lengths, bytes)
         .exceptionallyCompose(
             failure ->
                 RemoteGfs.explained(

@@ -1,7 +1,6 @@
 package dev.troupe.app.gfs;
 
 import dev.troupe.app.calls.GatewayClient;
-import dev.troupe.app.calls.GatewayClient.Reply;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.GfsLimits;
@@ -24,23 +23,28 @@ import org.apache.pekko.util.ByteString;
  * @param whole writes a shorter file in one call; empty if there is no such call
  */
 record RemoteUpload(
-    GatewayClient client,
+    UploadCalls node,
     String path,
-    Supplier<CompletionStage<Reply>> begin,
+    Supplier<CompletionStage<Long>> begin,
     Optional<Function<ByteString, CompletionStage<FileStatus>>> whole) {
 
-  private record State(ByteString unsent, Optional<Reply> session) {}
+  private record State(ByteString unsent, Optional<Long> session) {}
 
-  Sink<ByteString, CompletionStage<FileStatus>> sink() {
-    return Sink.fromMaterializer((materializer, attributes) -> abortedUnlessEnded())
+  static Sink<ByteString, CompletionStage<FileStatus>> sink(
+      GatewayClient client,
+      String path,
+      Function<UploadCalls, CompletionStage<Long>> begin,
+      Optional<Function<ByteString, CompletionStage<FileStatus>>> whole) {
+    return Sink.fromMaterializer(
+            (materializer, attributes) -> {
+              UploadCalls node = client.session(UploadCalls.class);
+              UploadAbort abort = new UploadAbort(node);
+              return new RemoteUpload(
+                      node, path, () -> begin.apply(node).thenApply(abort::arm), whole)
+                  .pieces()
+                  .mapMaterializedValue(abort::ifFailed);
+            })
         .mapMaterializedValue(started -> started.thenCompose(file -> file));
-  }
-
-  private Sink<ByteString, CompletionStage<FileStatus>> abortedUnlessEnded() {
-    UploadAbort abort = new UploadAbort(client);
-    return new RemoteUpload(client, path, () -> begin.get().thenApply(abort::arm), whole)
-        .pieces()
-        .mapMaterializedValue(abort::ifFailed);
   }
 
   private Sink<ByteString, CompletionStage<FileStatus>> pieces() {
@@ -67,16 +71,15 @@ record RemoteUpload(
     ByteString rest = state.unsent().drop(GfsLimits.PIECE);
     return state
         .session()
-        .<CompletionStage<Reply>>map(CompletableFuture::completedFuture)
+        .<CompletionStage<Long>>map(CompletableFuture::completedFuture)
         .orElseGet(begin)
         .thenCompose(
             session ->
-                inSession(
-                        session,
-                        "piece",
-                        state.unsent().take(GfsLimits.PIECE),
-                        Refusal.STALE,
-                        "nothing was written")
+                node.piece(session, state.unsent().take(GfsLimits.PIECE))
+                    .exceptionallyCompose(
+                        failure ->
+                            RemoteGfs.explained(
+                                failure, Refusal.STALE, path, "nothing was written"))
                     .thenApply(taken -> new State(rest, Optional.of(session))));
   }
 
@@ -87,20 +90,11 @@ record RemoteUpload(
     return sendPiece(state)
         .thenCompose(
             sent ->
-                inSession(
-                    sent.session().orElseThrow(),
-                    "end",
-                    ByteString.emptyByteString(),
-                    Refusal.FAILED,
-                    "the bytes may have been written"))
-        .thenApply(reply -> reply.as(FileStatus.class));
-  }
-
-  private CompletionStage<Reply> inSession(
-      Reply session, String call, ByteString bytes, Refusal ifBroken, String effect) {
-    return client
-        .sendOnce(Optional.of(session.node()), call, bytes, session.as(Long.class))
-        .exceptionallyCompose(failure -> RemoteGfs.explained(failure, ifBroken, path, effect));
+                node.end(sent.session().orElseThrow())
+                    .exceptionallyCompose(
+                        failure ->
+                            RemoteGfs.explained(
+                                failure, Refusal.FAILED, path, "the bytes may have been written")));
   }
 
   /** Whether the write has failed with its node, and has had no effect. */

@@ -6,35 +6,47 @@ import dev.troupe.app.calls.SocketClient;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.net.audit.Audit;
+import dev.troupe.net.audit.Origin;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Sends a command's calls to a {@link GfsSocket}, where they block. From the first call that needs
- * the data lane, all take that.
+ * GFS through the socket of a node on this machine, where calls block. From the first call that
+ * fails there or needs a stream, all take the data lane.
  */
-final class SocketGfs implements AutoCloseable {
-
-  /** Keeps a large folder out of the node's heap. */
-  private static final int PAGE = 1_000;
+final class SocketGfs extends CalledGfs {
 
   private final SocketClient socket;
   private final Fallback<GfsConnection> lane;
-  private final Gfs gfs = Call.proxy(Gfs.class, this::route);
 
-  SocketGfs(SocketClient socket, Supplier<GfsConnection> otherwise) {
+  SocketGfs(SocketClient socket, Fallback<GfsConnection> lane) {
+    super(Call.proxy(GfsCalls.Trusted.class, call -> route(call, socket, lane)));
     this.socket = socket;
-    this.lane = new Fallback<>(otherwise);
+    this.lane = lane;
   }
 
-  Gfs gfs() {
-    return gfs;
+  /** The master writes the audit lines of the data lane. */
+  private static Object route(Call call, SocketClient socket, Fallback<GfsConnection> lane) {
+    Optional<CompletionStage<?>> answer = call.streams() ? Optional.empty() : socket.call(call);
+    if (answer.isPresent()) {
+      return answer.get();
+    }
+    GfsConnection own = lane.get();
+    socket.close();
+    return call.on(
+        new DirectGfsCalls(own.gfs(), own::connectNamedBy, gfs -> gfs, new Audit(), Origin.SOCKET));
+  }
+
+  /** This client while the socket serves, and then the data lane's own. */
+  Gfs current() {
+    return socket.isOpen() ? this : lane().gfs();
   }
 
   GfsConnection lane() {
@@ -43,37 +55,31 @@ final class SocketGfs implements AutoCloseable {
     return own;
   }
 
-  private Object route(Call call) {
-    if (socket.isOpen() && GfsSocket.isChange(call)) {
-      Call once = new Call(call.method(), call.arguments(), new SecureRandom().nextLong());
-      return socket.call(once).orElseGet(() -> GfsSocket.changeOnce(once, lane()::connectNamedBy));
-    } else if (!socket.isOpen() || !GfsSocket.isRepeatable(call)) {
-      return call.on(lane().gfs());
-    } else if (call.method().getName().equals("list") && call.arguments().size() == 1) {
-      return list((String) call.arguments().get(0));
-    }
-    return socket.call(call).orElseGet(() -> (CompletionStage<?>) call.on(lane().gfs()));
-  }
-
-  private CompletionStage<List<FileStatus>> list(String folder) {
-    return CompletableFuture.completedFuture(folder).thenApply(this::listInPages);
-  }
-
-  private List<FileStatus> listInPages(String folder) {
-    List<FileStatus> all = new ArrayList<>();
-    for (String after = ""; after != null; ) {
-      List<FileStatus> page = GfsConnection.await(gfs.list(folder, after, PAGE));
-      all.addAll(page);
-      after = page.size() < PAGE ? null : GfsGlob.name(page.get(PAGE - 1));
-    }
-    return all;
-  }
-
   /** Empty if the data lane has to stream the file. */
-  Optional<ByteString> read(FileStatus file) {
-    return file.kind() == FileKind.PLAIN && file.length() <= GfsSocket.SMALL_FILE
-        ? socket.attempt(Gfs.class, node -> node.readAt(file, 0, (int) file.length()))
+  Optional<ByteString> readSmall(FileStatus file) {
+    return file.kind() == FileKind.PLAIN && file.length() <= GfsCalls.SMALL_FILE
+        ? socket.attempt(GfsCalls.Trusted.class, node -> node.readAt(file, 0, (int) file.length()))
         : Optional.empty();
+  }
+
+  @Override
+  public Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
+    return lane().gfs().read(file, offset, length);
+  }
+
+  @Override
+  public Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options) {
+    return lane().gfs().write(path, options);
+  }
+
+  @Override
+  public Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path) {
+    return lane().gfs().appendTo(path);
+  }
+
+  @Override
+  public CompletionStage<Done> append(String path, ByteString record) {
+    return lane().gfs().append(path, record);
   }
 
   @Override

@@ -1,12 +1,9 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.app.calls.GatewayClient;
-import dev.troupe.app.calls.GatewayClient.Reply;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.util.ByteString;
+import org.apache.pekko.Done;
 
 /**
  * The end of a {@link RemoteUpload} that fails or gets Ctrl-C. Without it the node would wait for
@@ -15,15 +12,15 @@ import org.apache.pekko.util.ByteString;
 final class UploadAbort {
   private static final long LIMIT_SECONDS = 3;
 
-  private final GatewayClient client;
+  private final UploadCalls node;
   private final Thread atCtrlC = new Thread(() -> send().join(), "troupe-abort-upload");
-  private volatile Reply session;
+  private volatile Long session;
 
-  UploadAbort(GatewayClient client) {
-    this.client = client;
+  UploadAbort(UploadCalls node) {
+    this.node = node;
   }
 
-  Reply arm(Reply opened) {
+  long arm(long opened) {
     session = opened;
     Runtime.getRuntime().addShutdownHook(atCtrlC);
     return opened;
@@ -37,16 +34,11 @@ final class UploadAbort {
   }
 
   /** It never fails, because a node that it does not reach ends the session by itself. */
-  private CompletableFuture<Reply> send() {
-    Reply open = session;
+  private CompletableFuture<Done> send() {
+    Long open = session;
     return open == null
         ? CompletableFuture.completedFuture(null)
-        : client
-            .sendOnce(
-                Optional.of(open.node()),
-                "abort",
-                ByteString.emptyByteString(),
-                open.as(Long.class))
+        : node.abort(open)
             .toCompletableFuture()
             .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
             .exceptionally(unheard -> null);

@@ -62,7 +62,7 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
 
   private static boolean isSmall(Step step) throws IOException {
     return step.from().filter(Files::isRegularFile).isPresent()
-        && Files.size(step.from().get()) <= GfsSocket.SMALL_FILE;
+        && Files.size(step.from().get()) <= GfsCalls.SMALL_FILE;
   }
 
   /** A failure is thrown when the batch's other files are published, so they leave no drafts. */
@@ -122,8 +122,8 @@ public record UploadBatches(GfsConnection connection, WriteOptions options, Prog
       return Optional.empty();
     }
     try (InputStream in = Files.newInputStream(step.from().orElseThrow())) {
-      return Optional.of(in.readNBytes(GfsSocket.SMALL_FILE + 1))
-          .filter(bytes -> bytes.length <= GfsSocket.SMALL_FILE);
+      return Optional.of(in.readNBytes(GfsCalls.SMALL_FILE + 1))
+          .filter(bytes -> bytes.length <= GfsCalls.SMALL_FILE);
     }
   }
 }

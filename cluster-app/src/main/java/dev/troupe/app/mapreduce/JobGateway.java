@@ -1,7 +1,7 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.app.calls.Call;
 import dev.troupe.app.calls.Gateway;
-import dev.troupe.app.calls.Gateway.Request;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
@@ -20,42 +20,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 
 /**
  * A node's side of {@link RemoteJobs}. It lets a user name only that user's own jobs; the registry
  * checks what they read and write.
  */
-final class JobGateway {
-
-  private JobGateway() {}
+record JobGateway(MapReduceNode node, Login user, AuditedJobs audited) implements UserJobCalls {
 
   static Gateway open(NodeContext context, MapReduceNode node) {
-    Gateway gateway = new Gateway(context, MapReduceService.NAME);
-    Function<Request, AuditedJobs> audited =
-        in -> new AuditedJobs(Audit.get(context.system()), in.origin(), node.client());
-    gateway.on("owner", in -> CompletableFuture.completedFuture(owner(in.user()).orElse("")));
-    gateway.on("submit", in -> audited.apply(in).submit(own(in), in.get(1, JobSpec.class)));
-    gateway.on("status", in -> node.client().status(seen(in.user(), in.text(0))));
-    gateway.on("kill", in -> audited.apply(in).kill(controlled(in.user(), in.text(0))));
-    gateway.on(
-        "command",
-        in -> node.client().forDriver(own(in), ChainDriver.COMMAND, in.get(1, DriverCall.class)));
-    gateway.on("list", in -> list(node, in.user()));
-    gateway.on(
-        "logs",
-        in ->
-            node.logs()
-                .list(
-                    seen(in.user(), in.text(0)), Stream.of(in.get(1, TaskId[].class)).findFirst()));
-    gateway.on("read-log", in -> readLog(node.logs(), in));
-    return gateway;
+    Audit audit = Audit.get(context.system());
+    return new Gateway(context, MapReduceService.NAME)
+        .serve(
+            UserJobCalls.class,
+            (user, by) -> new JobGateway(node, user, new AuditedJobs(audit, by, node.client())));
+  }
+
+  @Override
+  public CompletionStage<String> owner() {
+    return CompletableFuture.completedFuture(ownerId().orElse(""));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
+    return audited.submit(own(job), spec);
+  }
+
+  @Override
+  public CompletionStage<JobStatus> status(String job) {
+    return node.client().status(seen(job));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> kill(String job) {
+    return audited.kill(controlled(job));
+  }
+
+  @Override
+  public CompletionStage<JobStatus> forCommand(String chain, DriverCall call) {
+    return node.client().forDriver(own(chain), ChainDriver.COMMAND, call);
+  }
+
+  @Override
+  public CompletionStage<TaskLogs.Listing> logs(String job, List<TaskId> task) {
+    return node.logs().list(seen(job), task.stream().findFirst());
   }
 
   /** Empty for an administrator, whose jobs have no sandbox. */
-  private static Optional<String> owner(Login user) {
+  private Optional<String> ownerId() {
     if (!user.mayWrite(JobOwner.SYSTEM)) {
       throw new JobRefusedException(
           false,
@@ -65,10 +77,9 @@ final class JobGateway {
   }
 
   /** The registry takes a step only for a chain that its command drives. */
-  private static String own(Request in) {
-    String job = in.text(0);
+  private String own(String job) {
     String entry = ChainJob.chainOf(job).orElse(job);
-    Optional<String> owner = owner(in.user());
+    Optional<String> owner = ownerId();
     if (owner.isPresent()
         && (!JobOwner.of(job).equals(owner)
             || !entry.matches(".*-[0-9a-f]{16}")
@@ -79,21 +90,22 @@ final class JobGateway {
   }
 
   /** Another user's job gets the answer of one that does not exist. */
-  private static String seen(Login user, String job) {
+  private String seen(String job) {
     if (!JobOwner.sees(user, job)) {
       throw new JobRefusedException(false, "there is no job " + job);
     }
     return job;
   }
 
-  private static String controlled(Login user, String job) {
-    if (!JobOwner.controls(user, seen(user, job))) {
+  private String controlled(String job) {
+    if (!JobOwner.controls(user, seen(job))) {
       throw new JobRefusedException(false, user.name() + " may not end " + job);
     }
     return job;
   }
 
-  private static CompletionStage<List<JobStatus>> list(MapReduceNode node, Login user) {
+  @Override
+  public CompletionStage<List<JobStatus>> list() {
     if (!user.mayRead(JobOwner.SYSTEM)) {
       throw new JobRefusedException(false, user.name() + " has no right to mapreduce");
     }
@@ -102,10 +114,11 @@ final class JobGateway {
         .thenApply(all -> all.stream().filter(job -> JobOwner.sees(user, job.job())).toList());
   }
 
-  private static CompletionStage<ByteString> readLog(TaskLogs logs, Request in) {
-    TaskLog log = in.get(0, TaskLog.class);
-    seen(in.user(), log.attempt().job());
-    return logs.read(log, in.number(1), in.count(2, TaskLogs.PIECE))
+  @Override
+  public CompletionStage<ByteString> readLog(TaskLog log, long offset, int max) {
+    seen(log.attempt().job());
+    return node.logs()
+        .read(log, offset, Call.count(max, TaskLogs.PIECE))
         .thenApply(ByteString::fromArrayUnsafe);
   }
 }

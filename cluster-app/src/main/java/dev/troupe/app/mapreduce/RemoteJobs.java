@@ -2,8 +2,8 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.calls.Call;
 import dev.troupe.app.calls.GatewayClient;
-import dev.troupe.app.calls.GatewayClient.Reply;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.mapreduce.JobRefusedException;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.util.ByteString;
 
 /** The jobs of a command that has only a login. A node's {@link JobGateway} makes its calls. */
 final class RemoteJobs implements RegistryCalls {
@@ -30,41 +31,44 @@ final class RemoteJobs implements RegistryCalls {
   /** The pause is this part of the time that the job has taken. */
   private static final int PAUSES = 40;
 
-  private final GatewayClient client;
+  private final UserJobCalls node;
 
   RemoteJobs(KnownCluster cluster) {
-    client = new GatewayClient(cluster, MapReduceService.NAME);
+    GatewayClient client = new GatewayClient(cluster, MapReduceService.NAME);
+    node =
+        Call.proxy(
+            UserJobCalls.class,
+            call -> client.call(call).exceptionallyCompose(RemoteJobs::refused));
   }
 
   /** Empty for an administrator. Fails if the user may not run jobs. */
   Optional<String> owner() {
-    return Optional.of(GfsConnection.await(call("owner")).as(String.class))
-        .filter(name -> !name.isEmpty());
+    return Optional.of(GfsConnection.await(node.owner())).filter(name -> !name.isEmpty());
   }
 
   @Override
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
-    return call("submit", job, spec).thenApply(reply -> reply.as(JobStatus.class));
+    return node.submit(job, spec);
   }
 
   @Override
   public CompletionStage<JobStatus> status(String job) {
-    return call("status", job).thenApply(reply -> reply.as(JobStatus.class));
+    return node.status(job);
   }
 
   @Override
   public CompletionStage<JobStatus> kill(String job) {
-    return call("kill", job).thenApply(reply -> reply.as(JobStatus.class));
+    return node.kill(job);
   }
 
   @Override
   public CompletionStage<JobStatus> forCommand(String chain, DriverCall call) {
-    return call("command", chain, call).thenApply(reply -> reply.as(JobStatus.class));
+    return node.forCommand(chain, call);
   }
 
   @Override
   public CompletionStage<List<JobStatus>> list() {
-    return call("list").thenApply(reply -> reply.asListOf(JobStatus.class));
+    return node.list();
   }
 
   @Override
@@ -92,24 +96,19 @@ final class RemoteJobs implements RegistryCalls {
   }
 
   CompletionStage<TaskLogs.Listing> logs(String job, Optional<TaskId> task) {
-    return call("logs", job, task.stream().toList())
-        .thenApply(reply -> reply.as(TaskLogs.Listing.class));
+    return node.logs(job, task.stream().toList());
   }
 
   CompletionStage<byte[]> readLog(TaskLog log, long offset, int max) {
-    return call("read-log", log, offset, max).thenApply(reply -> reply.bytes().toArray());
+    return node.readLog(log, offset, max).thenApply(ByteString::toArray);
   }
 
   /** A command waits for a cluster that is away, but not for a login that is refused. */
-  private CompletionStage<Reply> call(String name, Object... arguments) {
-    return client
-        .call(name, arguments)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedStage(
-                    failure.getCause() instanceof CommandFailure refused
-                            && refused.exitCode() == ExitCode.FAILED
-                        ? new JobRefusedException(false, refused.getMessage())
-                        : failure));
+  private static CompletionStage<Object> refused(Throwable failure) {
+    return CompletableFuture.failedStage(
+        failure.getCause() instanceof CommandFailure refused
+                && refused.exitCode() == ExitCode.FAILED
+            ? new JobRefusedException(false, refused.getMessage())
+            : failure);
   }
 }

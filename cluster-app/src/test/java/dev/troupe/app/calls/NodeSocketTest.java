@@ -44,7 +44,7 @@ class NodeSocketTest {
             ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
         Link command = new Link(SocketChannel.open(address));
         Link frozen = new Link(server.accept())) {
-      Call call = new Call(Gfs.class.getMethod("mkdirs", String.class), List.of("/a"), 1);
+      Call call = new Call(Gfs.class.getMethod("mkdirs", String.class), List.of("/a"));
       assertThat(command.call(call, Duration.ofMillis(200))).isEmpty();
       assertThatThrownBy(() -> node.serve(frozen)).isInstanceOf(IOException.class);
     }
