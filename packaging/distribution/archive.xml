@@ -50,7 +50,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${project.basedir}/../../cluster-app/src/main/resources/troupe-template.conf</source>
+      <source>${project.build.directory}/troupe-template.conf</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

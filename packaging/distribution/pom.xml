@@ -68,6 +68,10 @@
                 <ant antfile="${project.basedir}/native-code.xml">
                   <property name="arch" value="${arch}" />
                 </ant>
+                <java classname="dev.troupe.app.local.SettingsTemplate" classpathref="maven.runtime.classpath"
+                    fork="true" failonerror="true" logError="true" output="${project.build.directory}/troupe-template.conf">
+                  <jvmarg value="-Dfile.encoding=UTF-8" />
+                </java>
               </target>
             </configuration>
           </execution>

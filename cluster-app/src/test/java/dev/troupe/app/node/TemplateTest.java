@@ -118,14 +118,10 @@ class TemplateTest {
     assertThat(config.getInt("troupe.redis.max-connections")).isEqualTo(9);
   }
 
-  /** The template may say more. Below {@code node} it says otherwise: a node shares its heap. */
   @Test
-  void explainsRaftsKeysInTheWordsOfTheirModule() throws IOException {
-    Config module = ConfigFactory.defaultReference().getConfig("troupe.raft");
-    for (var key : allSet().getConfig("troupe.raft").withoutPath("node").entrySet()) {
-      assertThat(String.join("", key.getValue().origin().comments()))
-          .as(key.getKey())
-          .startsWith(String.join("", module.getValue(key.getKey()).origin().comments()));
-    }
+  void saysEachPartOnce() {
+    assertThat(template().lines().filter(line -> line.matches("troupe\\.(node|raft|journal) \\{")))
+        .containsExactly("troupe.node {", "troupe.raft {", "troupe.journal {");
+    assertThat(template()).doesNotContain("troupe.kryo.modules");
   }
 }
