@@ -1,5 +1,6 @@
 package dev.troupe.bench.drive;
 
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.peer.Replica;
 import dev.troupe.bench.peer.ReplicaPlace;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,17 +92,17 @@ final class InProcessServers implements Servers {
 
   @Override
   public Link leader() throws IOException, InterruptedException {
-    long end = System.nanoTime() + LEADER_LIMIT.toNanos();
-    while (System.nanoTime() < end) {
-      for (Future<Replica> each : replicas) {
-        Replica replica = get(each, START_LIMIT);
-        if (replica.leads()) {
-          return new DirectLink(replica, PATIENCE);
-        }
+    return new Polling(LEADER_LIMIT, PAUSE).first("nobody leads", this::leading);
+  }
+
+  private Optional<Link> leading() throws IOException {
+    for (Future<Replica> each : replicas) {
+      Replica replica = get(each, START_LIMIT);
+      if (replica.leads()) {
+        return Optional.of(new DirectLink(replica, PATIENCE));
       }
-      Thread.sleep(PAUSE.toMillis());
     }
-    throw new IOException("nobody leads after " + LEADER_LIMIT);
+    return Optional.empty();
   }
 
   /** None but the client's. */

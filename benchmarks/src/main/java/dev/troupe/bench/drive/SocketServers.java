@@ -1,5 +1,6 @@
 package dev.troupe.bench.drive;
 
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.peer.Client;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.peer.ReplicaPlace;
@@ -49,18 +50,19 @@ final class SocketServers implements Servers {
 
   @Override
   public Link leader() throws IOException, InterruptedException {
-    long end = System.nanoTime() + LEADER_LIMIT.toNanos();
-    while (System.nanoTime() < end) {
-      for (ServerProcess server : servers) {
-        Link link = SocketLink.to(server.frontPort(), PATIENCE);
-        if (leads(link)) {
-          return byOwnClient(server.place(), link);
-        }
-        link.close();
+    return new Polling(LEADER_LIMIT, PAUSE)
+        .first("nobody leads; logs are in " + folder, this::leading);
+  }
+
+  private Optional<Link> leading() throws IOException, InterruptedException {
+    for (ServerProcess server : servers) {
+      Link link = SocketLink.to(server.frontPort(), PATIENCE);
+      if (leads(link)) {
+        return Optional.of(byOwnClient(server.place(), link));
       }
-      Thread.sleep(PAUSE.toMillis());
+      link.close();
     }
-    throw new IOException("nobody leads after " + LEADER_LIMIT + "; logs are in " + folder);
+    return Optional.empty();
   }
 
   private Link byOwnClient(ReplicaPlace leader, Link byFront)

@@ -1,6 +1,7 @@
 package dev.troupe.bench.failover;
 
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.node.Heard;
 import dev.troupe.bench.node.MachineKind;
 import dev.troupe.bench.node.NodeGroup;
@@ -104,15 +105,11 @@ public final class FailoverBench {
 
   /** All clients are answered again, each once more than now. */
   private void awaitFlow() throws IOException, InterruptedException {
-    long end = System.nanoTime() + FLOW_LIMIT.toNanos();
+
     for (Writer writer : writers.values()) {
       long before = writer.acknowledged();
-      while (writer.acknowledged() <= before) {
-        if (System.nanoTime() - end > 0) {
-          throw new IOException("a client is not answered for " + FLOW_LIMIT);
-        }
-        Thread.sleep(PAUSE.toMillis());
-      }
+      new Polling(FLOW_LIMIT, PAUSE)
+          .await("a client is not answered", () -> writer.acknowledged() > before);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.bench.drive.FreePorts;
 import dev.troupe.bench.drive.Link;
 import dev.troupe.bench.drive.ServerProcess;
 import dev.troupe.bench.drive.SocketLink;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.peer.ReplicaPlace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Three JVMs on loopback with the same groups, and a way to each of them. */
 final class GroupsServers implements AutoCloseable {
@@ -107,15 +109,10 @@ final class GroupsServers implements AutoCloseable {
   }
 
   private List<BitSet> awaitLeaders() throws IOException, InterruptedException {
-    long end = System.nanoTime() + LEADERS_LIMIT.toNanos();
-    while (System.nanoTime() < end) {
-      List<BitSet> led = led();
-      if (isComplete(led, groups.count())) {
-        return led;
-      }
-      Thread.sleep(PAUSE.toMillis());
-    }
-    throw new IOException("not each group has one leader after " + LEADERS_LIMIT);
+    return new Polling(LEADERS_LIMIT, PAUSE)
+        .first(
+            "not each group has one leader",
+            () -> Optional.of(led()).filter(led -> isComplete(led, groups.count())));
   }
 
   /** Each group is led by one node. */

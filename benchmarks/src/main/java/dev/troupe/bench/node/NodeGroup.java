@@ -2,6 +2,7 @@ package dev.troupe.bench.node;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.FreePorts;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.peer.ReplicaPlace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -155,21 +156,10 @@ public final class NodeGroup implements AutoCloseable {
     }
   }
 
-  /** A condition that may ask nodes. */
-  private interface Condition {
-    boolean holds() throws IOException;
-  }
-
-  private void await(String otherwise, Duration limit, Condition condition)
+  private void await(String otherwise, Duration limit, Polling.Condition condition)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + limit.toNanos();
-    while (!condition.holds()) {
-      if (System.nanoTime() - end > 0) {
-        throw new IOException(
-            otherwise + " after " + limit + "; the nodes' logs are in " + setup.folder());
-      }
-      Thread.sleep(PAUSE.toMillis());
-    }
+    new Polling(limit, PAUSE)
+        .await(otherwise + "; the nodes' logs are in " + setup.folder(), condition);
   }
 
   /** Stops all, in good order; what they wrote stays. */

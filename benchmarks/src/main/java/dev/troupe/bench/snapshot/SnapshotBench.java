@@ -1,6 +1,7 @@
 package dev.troupe.bench.snapshot;
 
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.node.Filler;
 import dev.troupe.bench.node.Heard;
 import dev.troupe.bench.node.MachineKind;
@@ -108,15 +109,14 @@ public final class SnapshotBench {
 
   /** The leader's next own one that began after a moment. */
   private void awaitSnapshot(int leader, long since) throws IOException, InterruptedException {
-    long end = System.nanoTime() + SNAPSHOT_LIMIT.toNanos();
-    while (Window.taking(ofNode(leader), Long.MAX_VALUE).stream()
-        .noneMatch(window -> window.begin() >= since && window.end() != Long.MAX_VALUE)) {
-      book.check();
-      if (System.nanoTime() - end > 0) {
-        throw new IOException("no snapshot is taken in " + SNAPSHOT_LIMIT);
-      }
-      Thread.sleep(PAUSE.toMillis());
-    }
+    new Polling(SNAPSHOT_LIMIT, PAUSE)
+        .await(
+            "no snapshot is taken",
+            () -> {
+              book.check();
+              return Window.taking(ofNode(leader), Long.MAX_VALUE).stream()
+                  .anyMatch(window -> window.begin() >= since && window.end() != Long.MAX_VALUE);
+            });
   }
 
   private List<Heard> ofNode(int node) {
@@ -154,15 +154,15 @@ public final class SnapshotBench {
    */
   private static long awaitTransfer(NodeGroup group, int node)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + SNAPSHOT_LIMIT.toNanos();
+
     group.awaitStanding(node, "it does not say how it stands", now -> true);
-    while (!group.standing(group.awaitLeader(), false).sendsSnapshot()
-        && group.standing(node, false).snapshotIndex() == 0) { // so soon that it was not seen
-      if (System.nanoTime() - end > 0) {
-        throw new IOException("no snapshot is sent in " + SNAPSHOT_LIMIT);
-      }
-      Thread.sleep(PAUSE.toMillis());
-    }
+    // The snapshot may have come so soon that its sending was not seen.
+    new Polling(SNAPSHOT_LIMIT, PAUSE)
+        .await(
+            "no snapshot is sent",
+            () ->
+                group.standing(group.awaitLeader(), false).sendsSnapshot()
+                    || group.standing(node, false).snapshotIndex() != 0);
     return Said.micros();
   }
 }

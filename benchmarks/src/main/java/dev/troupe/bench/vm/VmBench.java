@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.FreePorts;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Program;
 import dev.troupe.bench.launch.TroupeNodes;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -200,15 +202,16 @@ public final class VmBench {
 
   private JsonNode protectedAfter(JsonNode before) {
     try {
-      for (long end = System.nanoTime() + LIMIT.toNanos(); System.nanoTime() - end < 0; ) {
-        JsonNode now = status(GO);
-        if (isProtected(now)
-            && now.path("takeovers").asLong() > before.path("takeovers").asLong()) {
-          return now;
-        }
-        Thread.sleep(1000); // each call starts a JVM
-      }
-      throw new IOException("the guest gets no new backup: " + status(GO));
+      return new Polling(LIMIT, Duration.ofSeconds(1)) // each call starts a JVM
+          .first(
+              "the guest gets no new backup",
+              () ->
+                  Optional.of(status(GO))
+                      .filter(
+                          now ->
+                              isProtected(now)
+                                  && now.path("takeovers").asLong()
+                                      > before.path("takeovers").asLong()));
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }
