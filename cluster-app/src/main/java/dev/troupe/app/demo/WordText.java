@@ -2,6 +2,7 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -11,7 +12,6 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,14 +32,6 @@ record WordText(int files, byte[] bytes, List<String> words) {
 
   /** Longer runs of letters are data, not words. */
   private static final Pattern WORD = Pattern.compile("\\p{L}{1,40}");
-
-  private static final String MARK = "\ufeff";
-
-  /** The mark of UTF-32LE begins with that of UTF-16LE, and so stands before it. */
-  private static final List<Charset> MARKED =
-      Stream.of("UTF-8", "UTF-32BE", "UTF-32LE", "UTF-16BE", "UTF-16LE")
-          .map(Charset::forName)
-          .toList();
 
   /** The licence texts that every JDK carries. */
   static WordText ofJdk() {
@@ -76,13 +68,9 @@ record WordText(int files, byte[] bytes, List<String> words) {
   }
 
   private static String decode(byte[] bytes) {
-    for (Charset charset : MARKED) {
-      byte[] mark = MARK.getBytes(charset);
-      if (Arrays.equals(bytes, 0, Math.min(bytes.length, mark.length), mark, 0, mark.length)) {
-        return new String(bytes, mark.length, bytes.length - mark.length, charset);
-      }
-    }
-    return new String(bytes, unmarked(bytes));
+    Charset marked = SecretFile.charsetOf(bytes);
+    return new String(bytes, marked.equals(StandardCharsets.UTF_8) ? unmarked(bytes) : marked)
+        .replace("\ufeff", "");
   }
 
   /** UTF-16 by its zeros, as a job knows it; else UTF-8; else ISO 8859-1, which takes any bytes. */
