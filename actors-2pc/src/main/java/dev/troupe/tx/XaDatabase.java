@@ -150,7 +150,7 @@ public final class XaDatabase implements Resource {
     return branch(id).receipt();
   }
 
-  /** What the participant knows of a branch that an earlier incarnation has prepared. */
+  /** Tells the database of a branch that an earlier incarnation has prepared. */
   @InternalApi
   public void expect(TxId id, boolean seenPrepared, long receipt) {
     branches.putIfAbsent(id, newBranch(id, seenPrepared ? State.PREPARED : State.UNKNOWN, receipt));

@@ -68,7 +68,7 @@ public record GfsSettings(
       int snapshotEvents,
       int files) {
 
-    /** What a file with a chunk takes of the master's heap, with space for longer names. */
+    /** The master's heap for a file with one chunk, with space for longer names. */
     @InternalApi public static final long FILE_BYTES = 150;
 
     /** What the metadata may take of the heap of the master's node. */

@@ -2,7 +2,7 @@ package dev.troupe.replicated;
 
 import dev.troupe.kryo.KryoMessage;
 
-/** What nodes say to each other beside the group's log, by a {@code Transport}. */
+/** The messages between nodes that bypass the group's log, by a {@code Transport}. */
 sealed interface NodeMessage extends KryoMessage {
 
   /** A node without a member asks the group by way of a member's node. */

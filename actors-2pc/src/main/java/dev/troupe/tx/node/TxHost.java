@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 
-/** What a {@code TxNode} needs of its member: Pekko's cluster gives it, or a simulation. */
+/** The member on which a {@code TxNode} runs: one of Pekko's cluster, or of a simulation. */
 public interface TxHost {
   String name();
 

@@ -1,5 +1,2 @@
-/**
- * What the sites say to each other, and what they journal. Begin at {@code TxMessage} and {@code
- * TxEvent}.
- */
+/** The sites' messages and events. Begin at {@code TxMessage} and {@code TxEvent}. */
 package dev.troupe.tx.protocol;

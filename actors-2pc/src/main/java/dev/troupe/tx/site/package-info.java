@@ -1,5 +1,4 @@
 /**
- * What coordinator and participants share: their actor, log and journal. Begin at {@code
- * SiteActor}.
+ * The actor, log and journal that coordinator and participants share. Begin at {@code SiteActor}.
  */
 package dev.troupe.tx.site;

@@ -1,2 +1,2 @@
-/** What only the nodes of release 0.6 send. */
+/** The messages that only the nodes of release 0.6 send. */
 package dev.troupe.aurora.migration;

@@ -1,2 +1,2 @@
-/** What only the folders of earlier releases hold. A Petal server converts it when it opens one. */
+/** The layouts of earlier releases' folders. A Petal server converts one when it opens it. */
 package dev.troupe.frangipani.migration;

@@ -1,5 +1,2 @@
-/**
- * What the participants say to each other, and what they journal. Begin at {@code
- * MapReduceMessage}.
- */
+/** The participants' messages and events. Begin at {@code MapReduceMessage}. */
 package dev.troupe.mapreduce.protocol;

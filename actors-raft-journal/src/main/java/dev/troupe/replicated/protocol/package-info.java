@@ -1,2 +1,2 @@
-/** What the group is asked, and how nodes reach each other. Begin at {@code GroupMessage}. */
+/** The group's commands, and the messages between nodes. Begin at {@code GroupMessage}. */
 package dev.troupe.replicated.protocol;

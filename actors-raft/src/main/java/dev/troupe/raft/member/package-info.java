@@ -1,5 +1,5 @@
 /**
- * What a member has in every role: its storage, its timers and its identity. Begin at {@code
- * Member}.
+ * The parts of a member that all its roles use: its storage, its timers and its identity. Begin at
+ * {@code Member}.
  */
 package dev.troupe.raft.member;

@@ -1,5 +1,5 @@
 /**
- * What a member and its children are given: network, clock, disk and limits. Begin at {@code
+ * The surroundings of a member and its children: network, clock, disk and limits. Begin at {@code
  * RaftSetup}.
  */
 package dev.troupe.raft.setup;

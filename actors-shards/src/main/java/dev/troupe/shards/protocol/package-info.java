@@ -1,2 +1,2 @@
-/** What the groups are asked, and what they answer. Begin at {@code ShardMessage}. */
+/** The groups' requests and answers. Begin at {@code ShardMessage}. */
 package dev.troupe.shards.protocol;

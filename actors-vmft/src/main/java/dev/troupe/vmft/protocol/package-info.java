@@ -1,4 +1,2 @@
-/**
- * What the participants say to each other, and what a node gives them. Begin at {@code VmMessage}.
- */
+/** The participants' messages, and their surroundings on a node. Begin at {@code VmMessage}. */
 package dev.troupe.vmft.protocol;

@@ -1,5 +1,5 @@
 /**
- * What clients and servers say, and what stands in the log. Begin at {@code Request} and {@code
+ * The messages of clients and servers, and the log's entries. Begin at {@code Request} and {@code
  * Response}.
  */
 package dev.troupe.zookeeper.protocol;

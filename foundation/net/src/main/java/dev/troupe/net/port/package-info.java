@@ -1,2 +1,4 @@
-/** What all client ports share: settings, sockets, secrets and the guard against browsers. */
+/**
+ * The common parts of all client ports: settings, sockets, secrets and the guard against browsers.
+ */
 package dev.troupe.net.port;
