@@ -69,7 +69,7 @@
   </modules>
 
   <properties>
-    <!-- Troupe's version: docs/reference/releases.md. -->
+    <!-- Troupe's version: docs/internals/releases.md. -->
     <revision>0.6.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -33,7 +33,7 @@ class ReleaseTest {
   @Test
   void theProgramAndTheNotesHaveTheVersion() throws IOException {
     assertThat(BuildInfo.current().version()).contains(version());
-    assertThat(read("docs/reference/releases.md")).contains("This is Troupe " + version() + ".");
+    assertThat(read("docs/start/install.md")).contains("This is Troupe " + version() + ".");
     assertThat(read("CHANGELOG.md")).contains("\n## " + version() + "\n");
   }
 

@@ -53,7 +53,7 @@ public final class NodeRuntime {
     long missing = NodeConfig.heap(this.config, this.settings).missing(this.config);
     if (missing > 0) {
       LOG.warn(
-          "the settings allow {} MiB more than the heap has; raise -Xmx, or drop a role: see \"Heap\" in docs/operate/faults.md",
+          "the settings allow {} MiB more than the heap has; raise -Xmx, or drop a role: see \"Heap\" in docs/operate/limits.md",
           (missing >> 20) + 1);
     }
     this.factory = factory;

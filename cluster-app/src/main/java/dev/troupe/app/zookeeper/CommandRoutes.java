@@ -26,7 +26,7 @@ import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 
 /**
- * The routes of ZooKeeper's AdminServer, at the node's HTTP port. docs/operate/zookeeper.md lists
+ * The routes of ZooKeeper's AdminServer, at the node's HTTP port. docs/systems/zookeeper.md lists
  * them.
  */
 final class CommandRoutes implements NodeService.Route, AutoCloseable {

@@ -35,7 +35,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 
 /**
- * One znode at the node's HTTP port, as JSON or as a {@link TreePage}. docs/operate/zookeeper.md
+ * One znode at the node's HTTP port, as JSON or as a {@link TreePage}. docs/reference/commands.md
  * has the fields.
  *
  * <p>The status is 400 for a bad path or offset, 401 for a bad password, 404 for a missing znode or

@@ -21,7 +21,7 @@ public final class RoundTrips {
   public static final Duration TIME = Duration.ofMillis(20);
 
   /** From the folder of a module {@code SYSTEM/sim}. */
-  private static final Path MANUAL = Path.of("../../docs/reference/round-trips.md");
+  private static final Path MANUAL = Path.of("../../docs/internals/round-trips.md");
 
   private static final Duration ONE_WAY = TIME.dividedBy(2);
 
