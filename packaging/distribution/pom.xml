@@ -72,6 +72,7 @@
                     fork="true" failonerror="true" logError="true" output="${project.build.directory}/troupe-template.conf">
                   <jvmarg value="-Dfile.encoding=UTF-8" />
                 </java>
+                <gzip src="${project.basedir}/../../CHANGELOG.md" destfile="${project.build.directory}/changelog.gz" />
               </target>
             </configuration>
           </execution>
@@ -193,6 +194,11 @@
                   <type>file</type>
                   <src>${project.basedir}/../../NOTICE</src>
                   <dst>/usr/share/doc/troupe/NOTICE</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/changelog.gz</src>
+                  <dst>/usr/share/doc/troupe/changelog.gz</dst>
                 </data>
               </dataSet>
             </configuration>

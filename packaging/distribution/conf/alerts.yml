@@ -58,8 +58,9 @@ groups:
           summary: "{{ $labels.instance }} has nearly as many replicas as its heap allows"
           description: "Delete files, add a node, or raise the heap."
 
+      # This alert and the next spare a cluster of one node, which can keep only one copy.
       - alert: TroupeChunksLackReplicas
-        expr: troupe_gfs_master_chunks_underreplicated > 0
+        expr: troupe_gfs_master_chunks_underreplicated > 0 unless on () count(up{job="troupe"}) == 1
         for: 30m
         labels: {severity: warning}
         annotations:
@@ -67,7 +68,7 @@ groups:
           description: "`troupe gfs fsck` names the files. Bring back a node, or add one."
 
       - alert: TroupePartitionsLackCopies
-        expr: troupe_frangipani_petal_partitions_degraded > 0
+        expr: troupe_frangipani_petal_partitions_degraded > 0 unless on () count(up{job="troupe"}) == 1
         for: 30m
         labels: {severity: warning}
         annotations:

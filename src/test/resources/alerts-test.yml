@@ -44,6 +44,16 @@ tests:
           - {labels: '{alertname="TroupeChangesLost",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupePartitionsLackCopies",instance="ill"}', value: 1}
           - {labels: '{alertname="TroupeCertificateExpires",instance="ill"}', value: 1}
+  # A cluster of one node lacks copies, and is well.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="troupe",instance="n1"}', values: 1+0x40}
+      - {series: 'troupe_gfs_master_chunks_underreplicated{job="troupe",instance="n1"}', values: 3+0x40}
+      - {series: 'troupe_frangipani_petal_partitions_degraded{job="troupe",instance="n1"}', values: 16+0x40}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 40m
+        exp_samples: []
   # n2 hears of no backup. "well" has one at 20 h, whose node then goes down; "ill" has its last at 1 h.
   - interval: 5m
     input_series:
