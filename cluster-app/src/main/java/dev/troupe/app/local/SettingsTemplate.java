@@ -1,8 +1,8 @@
 package dev.troupe.app.local;
 
-import java.util.regex.Pattern;
 import dev.troupe.app.spec.ServiceSpecs;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +34,18 @@ public final class SettingsTemplate {
   /** The whole text. */
   public static String text() {
     List<String> defaults = LOADER.resources("reference.conf").map(ServiceSpecs::read).toList();
-    String own = defaults.stream().filter(file -> file.contains("\ntroupe.node {")).findFirst().orElseThrow();
+    String own =
+        defaults.stream()
+            .filter(file -> file.contains("\ntroupe.node {"))
+            .findFirst()
+            .orElseThrow();
     Stream<String> services =
         Stream.concat(Stream.of("net"), ServiceSpecs.all().flatMap(it -> Stream.of(it.settings())))
-            .flatMap(name -> name.endsWith(".conf") ? Stream.of(whole(read(name))) : defaults.stream().map(file -> section(name, file)));
+            .flatMap(
+                name ->
+                    name.endsWith(".conf")
+                        ? Stream.of(whole(read(name)))
+                        : defaults.stream().map(file -> section(name, file)));
     return Stream.concat(PARTS.stream().map(name -> firstBlock(name, defaults)), services)
         .collect(Collectors.joining("", HEAD + whole(own), ""));
   }
