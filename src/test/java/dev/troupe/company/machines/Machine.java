@@ -77,7 +77,7 @@ final class Machine {
     return etc().resolve("node.conf");
   }
 
-  /** Writes the file that docs/operate/cluster.md shows, with other folders. */
+  /** Writes the file that docs/reference/setups.md shows, with other folders. */
   void configure(List<Machine> members, String more) throws IOException {
     StringBuilder hosts = new StringBuilder();
     members.forEach(it -> hosts.append("    %s.host = %s%n".formatted(it.name, it.address)));

@@ -16,7 +16,7 @@ public final class SettingsTemplate {
       # `troupe node --config FILE` copy it and begin with name, data and members. Remove the # before a key
       # to set it. A key that does not exist, or a value out of its bounds, ends the start with exit status
       # 2 and the key's name. Read at the start of a node, and only then. A wait of more than 24 days is
-      # cut (docs/operate/cluster.md, "Settings").
+      # cut (docs/reference/setups.md, "The longest durations").
       """;
 
   /** Of these only the first block is for operators. */
