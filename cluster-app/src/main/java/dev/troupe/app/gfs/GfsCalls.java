@@ -21,7 +21,7 @@ import org.apache.pekko.util.ByteString;
  * The calls of {@link dev.troupe.gfs.Gfs} that a node makes for a command. Each may be repeated
  * elsewhere. A change has a random ticket, by which it takes effect once.
  */
-interface GfsCalls {
+public interface GfsCalls {
 
   /** Entries of a folder, or chunks of a file, in one answer. */
   int PAGE = 1_000;

@@ -8,6 +8,7 @@ import dev.troupe.app.calls.NodeSocket;
 import dev.troupe.app.calls.SocketClient;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.frangipani.SocketWorkstation;
+import dev.troupe.app.gfs.GfsCalls;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
@@ -15,7 +16,6 @@ import dev.troupe.app.place.Place;
 import dev.troupe.app.status.ClusterFile;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.status.StatusClient;
-import dev.troupe.gfs.Gfs;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -159,7 +159,7 @@ class FileCommandsTest {
           NodeSocket.open(
               socket,
               8,
-              Gfs.class,
+              GfsCalls.Trusted.class,
               call -> {
                 CompletionStage<?> answer = real.call(call).orElseThrow();
                 answered.add(call.method().getName());
@@ -177,7 +177,7 @@ class FileCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"publishDraft", "rename", "readAt", "delete"})
+  @ValueSource(strings = {"put", "rename", "readAt", "delete"})
   @EnabledOnOs(value = OS.LINUX, disabledReason = "temporary folders elsewhere have long paths")
   void aCallWhoseAnswerIsLostWithItsNodeTakesEffectOnce(String lost) throws IOException {
     Path file = write("a", 100);
@@ -185,7 +185,7 @@ class FileCommandsTest {
 
     List<String> lines = List.of("put ~/a @/a", "mv @/a @/b", "get @/b ~/b", "rm @/b");
     assertThat(relayed(lost, () -> lines.forEach(line -> troupe(0, "gfs " + line))))
-        .containsSubsequence("writeDraft", "publishDraft", "rename", "readAt", "delete");
+        .containsSubsequence("put", "rename", "readAt", "delete");
     assertThat(here.resolve("b")).hasSameBinaryContentAs(file);
     assertThat(troupe(0, "gfs ls @")).isEmpty();
   }
