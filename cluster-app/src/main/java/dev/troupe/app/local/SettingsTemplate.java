@@ -33,7 +33,8 @@ public final class SettingsTemplate {
 
   /** The whole text. */
   public static String text() {
-    List<String> defaults = LOADER.resources("reference.conf").map(ServiceSpecs::read).toList();
+    List<String> defaults =
+        LOADER.resources("reference.conf").map(ServiceSpecs::read).distinct().toList();
     String own =
         defaults.stream()
             .filter(file -> file.contains("\ntroupe.node {"))
