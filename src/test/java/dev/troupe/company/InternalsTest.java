@@ -38,6 +38,8 @@ class InternalsTest {
       }
     }
     assertThat(users).contains("`ArteryConnections`");
-    assertThat(ProjectFiles.ROOT.resolve("docs/internals/private-interfaces.md")).content().contains(users);
+    assertThat(ProjectFiles.ROOT.resolve("docs/internals/private-interfaces.md"))
+        .content()
+        .contains(users);
   }
 }
