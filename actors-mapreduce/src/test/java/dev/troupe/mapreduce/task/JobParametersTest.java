@@ -87,14 +87,12 @@ class JobParametersTest {
   @Test
   void everyParameterOfTheManualIsKnown() throws IOException {
     Map<String, String> all = new TreeMap<>();
-    for (String page : List.of("input", "jobs", "records", "streaming", "tables")) {
-      Pattern.compile("(?m)^\\| `([a-z]+\\.[\\w.-]+)`")
-          .matcher(Files.readString(Path.of("../docs/systems/mapreduce-" + page + ".md")))
-          .results()
-          .forEach(row -> all.put(row.group(1), ""));
-    }
+    Pattern.compile("(?m)^\\| `([a-z]+\\.[\\w.-]+)`")
+        .matcher(Files.readString(Path.of("../docs/reference/mapreduce.md")))
+        .results()
+        .forEach(row -> all.put(row.group(1), ""));
     assertThat(all).hasSizeGreaterThan(20);
-    all.remove("output.mode");
+    all.keySet().removeIf(name -> name.startsWith("delta.")); // properties of a table
     ParameterCheck.checkNames(WordCount.class, all);
   }
 
