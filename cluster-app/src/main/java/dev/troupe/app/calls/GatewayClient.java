@@ -212,7 +212,7 @@ public final class GatewayClient {
       ByteString bytes = CallJson.body(request.call());
       ServiceClient.Body body =
           out -> {
-            bytes.asInputStream().transferTo(out);
+            out.write(bytes.toArrayUnsafe());
             out.flush();
             sent.complete(null);
           };
