@@ -37,8 +37,12 @@ class CommandRulesTest {
   }
 
   private boolean open(String id, long now) {
+    return open(id, SPEC, now);
+  }
+
+  private boolean open(String id, JobSpec spec, long now) {
     DriverCall call =
-        new DriverCall(DriverCall.Kind.HEARTBEAT, 0, 0, Optional.of(SPEC), Optional.empty(), "");
+        new DriverCall(DriverCall.Kind.HEARTBEAT, 0, 0, Optional.of(spec), Optional.empty(), "");
     FromDriver from = new FromDriver(null, 1, id, ChainDriver.COMMAND, call);
     CommandRules.open(state, from, Optional.empty(), now).forEach(this::journal);
     return state.isOfCommand(id);
@@ -131,10 +135,11 @@ class CommandRulesTest {
 
   @Test
   void theNumberOfEntriesIsBounded() {
+    JobSpec small = CommandRules.describe("Convert", List.of("/in/a.csv"), "/table");
     int listed = 1;
-    while (listed < 2_000 && open("c-%016x".formatted(listed), 0)) {
+    while (listed < 2_000 && open("c-%016x".formatted(listed), small, 0)) {
       listed++;
     }
-    assertThat(listed).isBetween(500, 1_024);
+    assertThat(listed).isBetween(1_000, 1_024);
   }
 }
