@@ -204,6 +204,15 @@ class TroupeScriptTest {
     assertThat(run(far, "--help").expect(0).out()).contains("<--help>");
   }
 
+  /** Debian's /bin is a link to usr/bin, from which the package's link leads upwards. */
+  @Test
+  void worksThroughARelativeLinkInALinkedFolder() throws IOException {
+    Path real = Files.createDirectories(folder.resolve("usr/commands"));
+    Files.createSymbolicLink(real.resolve("troupe"), Path.of("../../a project/troupe"));
+    Path linked = Files.createSymbolicLink(folder.resolve("commands"), real);
+    assertThat(run(linked.resolve("troupe"), "--help").expect(0).out()).contains("<--help>");
+  }
+
   @Test
   void saysWhatIsMissing() throws IOException {
     java("11.0.2");
