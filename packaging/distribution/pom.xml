@@ -130,18 +130,29 @@
                     <group>root</group>
                   </mapper>
                 </data>
+                <!-- These two fit one architecture, so Debian's policy keeps them out of /usr/share. -->
                 <data>
                   <type>files</type>
                   <paths>
                     <path>${project.build.directory}/native/one/rocksdbjni-${rocksdb.version}.jar</path>
                     <path>${project.build.directory}/native/one/zstd-jni-${zstd-jni.version}.jar</path>
                   </paths>
-                  <dst>/usr/share/troupe/lib</dst>
+                  <dst>/usr/lib/troupe</dst>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/troupe/lib/rocksdbjni-${rocksdb.version}.jar</linkName>
+                  <linkTarget>../../../lib/troupe/rocksdbjni-${rocksdb.version}.jar</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/share/troupe/lib/zstd-jni-${zstd-jni.version}.jar</linkName>
+                  <linkTarget>../../../lib/troupe/zstd-jni-${zstd-jni.version}.jar</linkTarget>
                 </data>
                 <data>
                   <type>link</type>
                   <linkName>/usr/bin/troupe</linkName>
-                  <linkTarget>/usr/share/troupe/bin/troupe</linkTarget>
+                  <linkTarget>../share/troupe/bin/troupe</linkTarget>
                 </data>
                 <data>
                   <type>file</type>
@@ -158,32 +169,32 @@
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/debian/troupe.service</src>
-                  <dst>/lib/systemd/system/troupe.service</dst>
+                  <dst>/usr/lib/systemd/system/troupe.service</dst>
                 </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/debian/troupe-mount@.service</src>
-                  <dst>/lib/systemd/system/troupe-mount@.service</dst>
+                  <dst>/usr/lib/systemd/system/troupe-mount@.service</dst>
                 </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/debian/troupe-backup.service</src>
-                  <dst>/lib/systemd/system/troupe-backup.service</dst>
+                  <dst>/usr/lib/systemd/system/troupe-backup.service</dst>
                 </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/debian/troupe-backup.timer</src>
-                  <dst>/lib/systemd/system/troupe-backup.timer</dst>
+                  <dst>/usr/lib/systemd/system/troupe-backup.timer</dst>
                 </data>
                 <data>
                   <type>link</type>
-                  <linkName>/sbin/mount.fuse.troupe</linkName>
-                  <linkTarget>/usr/share/troupe/bin/mount.fuse.troupe</linkTarget>
+                  <linkName>/usr/sbin/mount.fuse.troupe</linkName>
+                  <linkTarget>../share/troupe/bin/mount.fuse.troupe</linkTarget>
                 </data>
                 <data>
                   <type>link</type>
-                  <linkName>/sbin/umount.fuse.troupe</linkName>
-                  <linkTarget>/usr/share/troupe/bin/umount.fuse.troupe</linkTarget>
+                  <linkName>/usr/sbin/umount.fuse.troupe</linkName>
+                  <linkTarget>../share/troupe/bin/umount.fuse.troupe</linkTarget>
                 </data>
                 <data>
                   <type>file</type>
