@@ -55,7 +55,8 @@ public abstract sealed class ZooKeeperFailure extends RuntimeException {
         case MARSHALLINGERROR -> "the request or its reply is too long";
         case BADARGUMENTS -> "the service does not allow this request";
         case UNIMPLEMENTED -> "the service lacks this kind of request";
-        case AUTHFAILED -> "the service refuses the client's identity";
+        case AUTHFAILED ->
+            "the service refuses the client's identity: its password is wrong, or it has no right to zookeeper";
         case SESSIONCLOSEDREQUIRESASLAUTH -> "the service admits only users that it knows";
         default -> "the service answers " + code;
       };

@@ -62,10 +62,10 @@ final class MrStatusCommands {
     }
   }
 
-  private static String line(String title, JobStatus job, String text) {
+  private static String line(String title, int width, JobStatus job, String text) {
     return String.format(
         Locale.ROOT,
-        "%-30s %-8s map %3.0f%%  reduce %3.0f%%  %s",
+        "%-" + width + "s %-8s map %3.0f%%  reduce %3.0f%%  %s",
         title,
         MrBase.word(job.phase()),
         100 * job.maps().part(),
@@ -87,16 +87,14 @@ final class MrStatusCommands {
         .strip();
   }
 
-  /** Each title is as wide as the entry's id, so that all columns line up. */
-  private static Stream<String> steps(JobEntry entry) {
-    String title = "  step %-" + Math.max(1, entry.job().job().length() - 7) + "d";
+  private static Stream<String> steps(JobEntry entry, int width) {
     return entry.steps().stream()
-        .map(
-            step ->
-                line(
-                    String.format(Locale.ROOT, title, ChainJob.stepNumber(step.job())),
-                    step,
-                    step.name()));
+        .map(step -> line("  step " + ChainJob.stepNumber(step.job()), width, step, step.name()));
+  }
+
+  /** The width of the first column, in which each id fits. */
+  private static int width(List<JobEntry> entries) {
+    return entries.stream().mapToInt(entry -> entry.job().job().length()).reduce(30, Math::max);
   }
 
   @Command(name = "list", description = "Lists the jobs that run, and the last that have ended.")
@@ -113,11 +111,12 @@ final class MrStatusCommands {
         print(Json.MAPPER.createObjectNode().set("jobs", all));
         return ExitCode.OK;
       }
+      int width = width(entries);
       for (JobEntry entry : entries) {
         JobStatus job = entry.job();
         String error = job.error().isEmpty() ? "" : "  " + job.error();
-        out().println(line(job.job(), job, paths(job, MAX_INPUTS) + error));
-        steps(entry).forEach(out()::println);
+        out().println(line(job.job(), width, job, paths(job, MAX_INPUTS) + error));
+        steps(entry, width).forEach(out()::println);
       }
       return ExitCode.OK;
     }
@@ -139,7 +138,8 @@ final class MrStatusCommands {
         print(JobJson.of(entry));
       } else {
         Stream<String> paths = Stream.of("  " + oneLine(paths(status, Integer.MAX_VALUE)));
-        MrStatusCommands.print(out(), status, Stream.concat(paths, steps(entry)).toList());
+        MrStatusCommands.print(
+            out(), status, Stream.concat(paths, steps(entry, width(List.of(entry)))).toList());
       }
       return ExitCode.OK;
     }
