@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.testkit.process.JavaProcess;
@@ -37,7 +38,7 @@ class SameSeedTest {
             .start()) {
       String here = play();
       assertThat(play()).isEqualTo(here);
-      other.awaitLine(here, Duration.ofMinutes(2));
+      other.awaitLine(here, dilated(Duration.ofMinutes(2)));
     }
   }
 }

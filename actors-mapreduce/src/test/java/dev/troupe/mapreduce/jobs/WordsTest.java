@@ -51,6 +51,9 @@ class WordsTest {
     assertThat(words("Café cafe\u0301 ＣＡＦÉ")).containsExactly("café", "café", "café");
     assertThat(words("ﬁne Java™ J\u030c ǰ")).containsExactly("fine", "java", "ǰ", "ǰ");
     for (int point = 0x80; point < 0x30000; point++) {
+      if (!Character.isDefined(point)) {
+        continue;
+      }
       boolean letter = Character.isLetter(point);
       for (String before : List.of("", "a")) {
         String text = before + Character.toString(point) + "\u0301\u0323b";

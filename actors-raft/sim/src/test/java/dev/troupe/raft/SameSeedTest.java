@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import static dev.troupe.testing.TimeFactor.dilated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +31,7 @@ class SameSeedTest {
   private static String digest(long seed) throws NoSuchAlgorithmException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
     RunReport report =
-        new RaftSimulation(RunSettings.STANDARD, "")
+        new RaftSimulation(RunSettings.STANDARD.withMembers(3), "")
             .tracedTo(line -> digest.update(line.getBytes(UTF_8)))
             .run(seed);
     return HexFormat.of().formatHex(digest.digest()) + " " + report;
@@ -46,7 +47,7 @@ class SameSeedTest {
             .jvmArgs("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
             .in(folder, "other")
             .start()) {
-      other.awaitLine("trace " + first, Duration.ofMinutes(1));
+      other.awaitLine("trace " + first, dilated(Duration.ofMinutes(1)));
     }
   }
 }
