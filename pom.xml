@@ -1314,6 +1314,7 @@
               <systemPropertyVariables>
                 <pekko.test.timefactor>${env.TROUPE_TIME_FACTOR}</pekko.test.timefactor>
                 <pekko.actor.testkit.typed.timefactor>${env.TROUPE_TIME_FACTOR}</pekko.actor.testkit.typed.timefactor>
+                <pekko.logger-startup-timeout>5m</pekko.logger-startup-timeout>
                 <junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
               </systemPropertyVariables>
             </configuration>

@@ -66,8 +66,14 @@ public final class SimulatedScenario implements AutoCloseable {
 
   /** Pekko's serializers take their settings from an ActorSystem. This one runs no actors. */
   static ActorSystem serializers(Config config) {
+    // On a busy machine Pekko's five seconds would end the second JVM's check before it begins.
+    Config patient = ConfigFactory.parseString("pekko.logger-startup-timeout = 5 minutes");
     return ActorSystem.create(
-        "serializers", config.withFallback(ConfigFactory.defaultReferenceUnresolved()).resolve());
+        "serializers",
+        patient
+            .withFallback(config)
+            .withFallback(ConfigFactory.defaultReferenceUnresolved())
+            .resolve());
   }
 
   public boolean upgrades() {

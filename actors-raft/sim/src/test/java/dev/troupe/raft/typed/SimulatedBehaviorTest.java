@@ -159,6 +159,18 @@ class SimulatedBehaviorTest {
   }
 
   @Test
+  void theSerializersOfTheSecondJvmStartThoughTheirLoggerIsLate() {
+    ActorSystem system =
+        SimulatedScenario.serializers(
+            ConfigFactory.parseString("pekko.logger-startup-timeout = 1 ns"));
+    try {
+      assertThat(system.settings().LoggerStartTimeout().duration().toMinutes()).isPositive();
+    } finally {
+      system.terminate();
+    }
+  }
+
+  @Test
   void namesTheSerializerThatLosesAComparator() {
     fails(
         RaftBehavior.of("bids", new Bids(new TreeSet<>()))
