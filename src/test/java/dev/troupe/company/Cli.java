@@ -109,8 +109,10 @@ public final class Cli {
 
   /** The same with another folder for temporary files. */
   static Running startIn(Path temporary, String... arguments) {
+    boolean repeats = List.of(arguments).contains("--watch");
     List<String> command =
         QuickStart.java(
+            repeats ? "-XX:CompileThresholdScaling=1" : QuickStart.LATE_COMPILER,
             "-Dtroupe.classes=" + QuickStart.archive(), "-Djava.io.tmpdir=" + temporary);
     command.addAll(List.of(arguments));
     return start(new ProcessBuilder(command));

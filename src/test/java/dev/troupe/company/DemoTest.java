@@ -50,7 +50,10 @@ class DemoTest {
         "12",
         "--increments",
         Integer.toString(increments),
-        "--java-options=" + NodeLauncher.DEFAULT_JAVA_OPTIONS + " -XX:TieredStopAtLevel=1");
+        "--java-options="
+            + NodeLauncher.DEFAULT_JAVA_OPTIONS
+            + " -XX:TieredStopAtLevel=1 "
+            + String.join(" ", QuickStart.archiveInPlace()));
   }
 
   private static void awaitLine(Running demo, String text) {

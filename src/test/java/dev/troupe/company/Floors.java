@@ -8,6 +8,8 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** The modules, and who may use each; {@link FloorsTest} checks it. */
@@ -46,6 +48,14 @@ final class Floors {
    * @param users the modules that may know it
    */
   record Floor(String name, DescribedPredicate<JavaClass> classes, String... users) {
+
+    /** The rule asks each floor about both ends of every dependency, so answers are remembered. */
+    Floor {
+      DescribedPredicate<JavaClass> asked = classes;
+      Map<JavaClass, Boolean> answers = new ConcurrentHashMap<>();
+      classes =
+          describe(asked.getDescription(), type -> answers.computeIfAbsent(type, asked::test));
+    }
 
     static Floor of(String name, String... users) {
       DescribedPredicate<JavaClass> inPackage = resideInAPackage("dev.troupe." + name + "..");

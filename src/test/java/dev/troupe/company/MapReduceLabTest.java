@@ -54,6 +54,7 @@ class MapReduceLabTest {
     Files.writeString(
         data.resolve("troupe.conf"),
         """
+        troupe.node.roles = [store, gfs, mapreduce]
         troupe.node.members.n3.roles = [store, gfs]
         # A task that waits for its JVM to start gets no backup, which jobCount would count.
         troupe.mapreduce { slots = 1, slow-least = 60s }

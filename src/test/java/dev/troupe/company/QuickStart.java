@@ -27,6 +27,15 @@ import org.rocksdb.util.Environment;
  */
 public final class QuickStart {
 
+  /** As {@code ./troupe} has it: a command ends at once, so it compiles only what is very hot. */
+  public static final String LATE_COMPILER = "-XX:CompileThresholdScaling=5";
+
+  /** A cluster draws its SFTP host keys at the first backup or connection. */
+  public static final String SMALL_HOST_KEY = "-Dtest.sftp.rsa-bits=1024";
+
+  /** Users' nodes get it, too. With less, a start collects the whole heap several times. */
+  public static final String ROOM_FOR_CLASSES = "-XX:MetaspaceSize=96m";
+
   private static final long LIMIT_SECONDS = Cli.LIMIT.toSeconds();
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -110,11 +119,17 @@ public final class QuickStart {
     return new String[] {"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"};
   }
 
+  /** Options that map the archive as it is. At a random address a JVM would rewrite all of it. */
+  public static String[] archiveInPlace() {
+    return new String[] {"-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"};
+  }
+
   /** {@code java} with the options and the class path for a quick start, up to the main class. */
   public static List<String> java(String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
     command.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive(), "-Xlog:disable"));
+    command.addAll(List.of(archiveInPlace()));
     command.addAll(
         List.of("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow"));
     command.addAll(List.of(options));

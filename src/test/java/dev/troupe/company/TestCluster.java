@@ -38,6 +38,8 @@ public final class TestCluster implements AutoCloseable {
         NodeLauncher.DEFAULT_JAVA_OPTIONS,
         "-XX:TieredStopAtLevel=1",
         "-Dtroupe.redis.request-timeout=5s", // for a busy machine
+        String.join(" ", QuickStart.archiveInPlace()),
+        QuickStart.SMALL_HOST_KEY,
         QuickStart.nativeLibrary());
   }
 
@@ -70,8 +72,13 @@ public final class TestCluster implements AutoCloseable {
 
   /** The store alone, whose nodes start more quickly: for tests that ask for nothing else. */
   TestCluster storeOnly() throws IOException {
+    return withRoles("store");
+  }
+
+  /** These roles in place of the usual ones. */
+  public TestCluster withRoles(String... roles) throws IOException {
     Path settings = Files.createDirectories(data).resolve("troupe.conf");
-    String more = "troupe.node.roles = [store]\n";
+    String more = "troupe.node.roles = " + List.of(roles) + "\n";
     Files.writeString(settings, more, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     return this;
   }

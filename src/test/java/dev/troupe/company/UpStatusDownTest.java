@@ -85,7 +85,7 @@ class UpStatusDownTest {
   void aDamagedJournalIsNamedAndNotServedFrom() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1).storeOnly()) {
       cluster.up().expect(0);
-      cluster.run("kv", "put", "key", "value".repeat(600)).expect(0);
+      cluster.execute("kv", "put", "key", "value".repeat(600)).expect(0);
       TestCluster.signal("KILL", cluster.pid(1));
       Path file = flipAByteOfTheFirstWrite();
       Outcome outcome = cluster.up().expect(1);

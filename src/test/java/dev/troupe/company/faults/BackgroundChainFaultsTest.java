@@ -65,7 +65,7 @@ class BackgroundChainFaultsTest {
   @Test
   void noStepRunsTwice() throws IOException {
     Path jar = UserJobs.compile(folder, "Gated", GATED);
-    try (Trio trio = new Trio(folder).withAllSystems().startAll()) {
+    try (Trio trio = new Trio(folder).withFilesAndJobs().startAll()) {
       Commands troupe = new Commands(trio);
       troupe.awaitServices();
       troupe.run("gfs", "put", Files.writeString(folder.resolve("text"), "a\n"), "/text").ok();
@@ -77,6 +77,9 @@ class BackgroundChainFaultsTest {
       try (JavaProcess command =
           JavaProcess.of("dev.troupe.app.Main")
               .classPath(QuickStart.classPath())
+              .jvmArgs("-XX:SharedArchiveFile=" + QuickStart.archive(), "-Xlog:disable")
+              .jvmArgs(QuickStart.archiveInPlace())
+              .jvmArgs(QuickStart.LATE_COMPILER)
               .args(run)
               .args("--base-port=" + trio.basePort())
               .in(folder, "command")

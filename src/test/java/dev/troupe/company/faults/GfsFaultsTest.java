@@ -61,7 +61,7 @@ class GfsFaultsTest {
   @BeforeAll
   static void start() throws Exception {
     disks = SmallDisks.mountIfPossible(folder, 320);
-    trio = new Trio(folder).withAllSystems().with(SETTINGS);
+    trio = new Trio(folder).withFilesAndJobs().with(SETTINGS);
     Trio.ALL.forEach(node -> trio.dataOf(node, disks.of(node).resolve("data")));
     trio.startAll();
     troupe = new Commands(trio);

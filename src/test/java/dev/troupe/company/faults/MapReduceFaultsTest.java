@@ -52,7 +52,7 @@ class MapReduceFaultsTest {
     jar = UserJobs.compile(folder, "Misbehaving", UserJobs.MISBEHAVING);
     trio =
         new Trio(folder)
-            .withAllSystems()
+            .withFilesAndJobs()
             .with("troupe.mapreduce.task.log-limit = 64 KiB")
             .with("troupe.gfs.chunk-size = 256 KiB")
             .startAll();

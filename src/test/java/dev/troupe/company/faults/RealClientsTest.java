@@ -240,7 +240,7 @@ class RealClientsTest {
             trio.redisPort(node),
             "",
             RedisTools.BENCHMARK,
-            ("-q -n 5000 -c 20 -P 8 -r 1000 -t ping,set,get,incr,mset").split(" "));
+            ("-q -n 1600 -c 20 -P 8 -r 1000 -t ping,set,get,incr,mset").split(" "));
     assertThat(output)
         .contains("SET: ", "GET: ", "INCR: ", "MSET (10 keys): ", "PING_MBULK: ")
         .doesNotContainIgnoringCase("error", "warning");

@@ -70,6 +70,12 @@ public final class Trio implements AutoCloseable {
     return this;
   }
 
+  /** The store, GFS and MapReduce. */
+  Trio withFilesAndJobs() {
+    roles = "roles = [store, gfs, mapreduce]";
+    return this;
+  }
+
   /** The JVM that users get, rather than one that starts quickly: for long runs. */
   Trio atFullSpeed() {
     fullSpeed = true;
@@ -153,6 +159,8 @@ public final class Trio implements AutoCloseable {
             .classPath(classPath)
             .jvmArgs(javaOptions)
             .jvmArgs(QuickStart.hugePages())
+            .jvmArgs(QuickStart.archiveInPlace())
+            .jvmArgs(QuickStart.ROOM_FOR_CLASSES)
             .jvmArgs(heapAndCollector)
             .jvmArgs("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData")
             .jvmArgs(

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("tx")
 @Tag("processes")
 class PekkoApplicationGuideTest {
-  private static final String QUICK = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
-
   @Test
   void theSecondVersionOpensTheDataOfTheFirst(@TempDir Path folder)
       throws IOException, URISyntaxException {
@@ -31,7 +29,7 @@ class PekkoApplicationGuideTest {
         "the installed jars: run `mvn install -Dquick`, and then this module alone");
     Terminal terminal = new Terminal(folder);
     terminal.export("MAVEN_OPTS", "-Dmaven.repo.local=" + repository);
-    terminal.export("JAVA_TOOL_OPTIONS", QUICK);
+    terminal.startJavaQuickly();
     Files.createSymbolicLink(
         terminal.start().resolve("examples"), ProjectFiles.ROOT.resolve("examples"));
     int port = Place.of(folder, Ports.freeBase(1), 1).cluster();

@@ -65,20 +65,23 @@ final class Terminal {
             " ",
             NodeLauncher.DEFAULT_JAVA_OPTIONS,
             "-XX:TieredStopAtLevel=1",
-            "-Dtest.sftp.rsa-bits=1024", // the first backup has the nodes draw their keys
+            String.join(" ", QuickStart.archiveInPlace()),
+            String.join(" ", QuickStart.hugePages()),
+            QuickStart.ROOM_FOR_CLASSES,
+            QuickStart.SMALL_HOST_KEY,
             QuickStart.nativeLibrary());
     List<String> java = QuickStart.java("-Dtroupe.classes=" + QuickStart.archive());
     String script =
         """
         #!/bin/sh
-        options=
+        options=%5$s
         case $1 in
           node) options='%1$s' ;;
           up) set -- "$@" --base-port %2$s '--java-options=%1$s' ;;
         esac
         exec '%3$s' $options %4$s "$@"
         """
-            .formatted(ofNodes, basePort, java.get(0), quoted(java.stream().skip(1)));
+            .formatted(ofNodes, basePort, java.get(0), quoted(java.stream().skip(1)), QuickStart.LATE_COMPILER);
     Path troupe = Files.writeString(start().resolve("troupe"), script);
     assertThat(troupe.toFile().setExecutable(true)).isTrue();
     return troupe;
@@ -86,6 +89,11 @@ final class Terminal {
 
   private static String quoted(Stream<String> words) {
     return words.map(word -> "'" + word + "'").collect(joining(" "));
+  }
+
+  /** The page's own JVMs live for seconds, too. */
+  void startJavaQuickly() {
+    export("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
   }
 
   void export(String name, Object value) {

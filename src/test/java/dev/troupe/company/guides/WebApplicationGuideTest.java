@@ -26,6 +26,7 @@ class WebApplicationGuideTest {
     Terminal.needs(Files.exists(app.resolve("target/troupe/lib")), "the jars of `mvn package`");
     Terminal.needs(Terminal.succeeds("command -v curl"), "curl: scripts/install-test-tools");
     Terminal terminal = new Terminal(folder);
+    terminal.startJavaQuickly();
     Files.createSymbolicLink(terminal.start().resolve("cluster-app"), app);
 
     // The web server takes a port of a fourth node, which never starts.

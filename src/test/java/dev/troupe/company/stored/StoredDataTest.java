@@ -71,13 +71,25 @@ class StoredDataTest {
         Subject.of(format).stream().filter(subject -> subject.isInBackups(format)).toList();
     try (TestCluster cluster = new TestCluster(top.resolve("new"), 1)) {
       Node node = unpack(format, cluster);
-      cluster.up(node.addedRoles().toArray(String[]::new)).expect(0);
+      cluster.withRoles(rolesInBackups(format)).up().expect(0);
       node.troupe("restore", top.resolve(format == 2 ? "backup/store" : "backup/all"));
       if (Files.exists(top.resolve("backup/zookeeper"))) {
         node.troupe("zk", "restore", top.resolve("backup/zookeeper"));
       }
       check(node, subjects, EARLY);
     }
+  }
+
+  /** The roles that the checks need: no backup has jobs, guests or decisions. */
+  private static String[] rolesInBackups(int format) {
+    String roles =
+        switch (format) {
+          case 2 -> "store zookeeper";
+          case 3 -> "store gfs frangipani zookeeper craq aurora";
+          case 4 -> "store gfs frangipani zookeeper craq aurora s3";
+          default -> "store gfs frangipani zookeeper craq aurora s3 mapreduce";
+        };
+    return roles.split(" ", -1);
   }
 
   @ParameterizedTest(name = "format {0}")
