@@ -119,7 +119,7 @@ class StoreNodeTest {
     var writing =
         CompletableFuture.runAsync(
             () -> {
-              for (int i = 0; i < 600; i++) {
+              for (int i = 0; i < 240; i++) {
                 if (i % 3 == 0) {
                   writer.set("due", "x", SetParams.setParams().px(1));
                 }

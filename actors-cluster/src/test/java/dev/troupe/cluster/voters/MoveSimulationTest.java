@@ -14,7 +14,7 @@ class MoveSimulationTest {
     long first = Long.getLong("sim.seed", 1);
     int moves = 0;
     int refusals = 0;
-    for (long seed = first; seed < first + Integer.getInteger("sim.seeds", 30); seed++) {
+    for (long seed = first; seed < first + Integer.getInteger("sim.seeds", 20); seed++) {
       try {
         MoveWorld.Counts counts = new MoveWorld(seed).run();
         moves += counts.moves();

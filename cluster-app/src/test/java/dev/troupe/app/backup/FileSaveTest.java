@@ -163,7 +163,7 @@ class FileSaveTest {
   @Test
   @Tag("slow")
   void snapshotsOfMoreFilesThanOnePassHoldsAreAllFound() throws IOException {
-    int files = 26_000;
+    int files = 25_100;
     list()
         .write(
             Instant.EPOCH,

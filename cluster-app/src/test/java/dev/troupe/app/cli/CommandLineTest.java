@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,15 +34,18 @@ class CommandLineTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... args) {
-    return TroupeCommand.commandLineFor(args)
-        .setOut(new PrintWriter(out, true))
+    return run(TroupeCommand.commandLineFor(args), args);
+  }
+
+  private int run(CommandLine line, String... args) {
+    return line.setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(args);
   }
 
   /** Every command by the words that call it, with those below other commands. */
   static Stream<String> commands() {
-    return below("", TroupeCommand.commandLine());
+    return below("", ALL);
   }
 
   private static Stream<String> below(String words, CommandLine command) {
@@ -57,27 +59,22 @@ class CommandLineTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void everyCommandHelps(String words) {
-    assertThat(run((words + " --help").trim().split(" "))).isEqualTo(ExitCode.OK);
+  void everyCommandHelpsAloneAsAmongAll(String words) {
+    String[] args = (words + " --help").trim().split(" ", -1);
+    CommandLine alone = TroupeCommand.commandLineFor(args);
+    assertThat(run(alone, args)).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).startsWith("Usage: troupe " + words).contains("--help");
     assertThat(err.toString()).isEmpty();
-  }
 
-  @ParameterizedTest
-  @Tag("slow")
-  @MethodSource("commands")
-  void aCommandReadAloneIsTheSameAsAmongAll(String words) {
     String[] names = words.split(" ", -1);
-    CommandLine alone = TroupeCommand.commandLineFor(names);
     CommandLine amongAll = ALL;
     if (!words.isEmpty()) {
       assertThat(alone.getSubcommands()).containsOnlyKeys(names[0]);
       for (String name : names) {
-        alone = alone.getSubcommands().get(name);
         amongAll = amongAll.getSubcommands().get(name);
       }
     }
-    assertThat(alone.getUsageMessage()).isEqualTo(amongAll.getUsageMessage());
+    assertThat(out.toString()).isEqualTo(amongAll.getUsageMessage());
   }
 
   @ParameterizedTest
@@ -106,7 +103,7 @@ class CommandLineTest {
   void withoutArgumentsEachCommandIsListedInOneLine() {
     assertThat(run()).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("troupe demo");
-    for (CommandLine command : TroupeCommand.commandLine().getSubcommands().values()) {
+    for (CommandLine command : ALL.getSubcommands().values()) {
       var help = command.getCommandSpec().usageMessage();
       if (!help.hidden()) {
         assertThat(err.toString())
@@ -236,8 +233,7 @@ class CommandLineTest {
   @Test
   void theManualSaysWhatTheHelpSaysOfExitStatuses() throws Exception {
     String manual = Files.readString(Path.of("../docs/operate/faults.md"));
-    TroupeCommand.commandLine()
-        .getCommandSpec()
+    ALL.getCommandSpec()
         .usageMessage()
         .exitCodeList()
         .forEach(

@@ -5,6 +5,8 @@ import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URL;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,9 +42,10 @@ final class FakeNode implements AutoCloseable {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Xmx32m",
                 "-cp",
-                System.getProperty("java.class.path"),
+                ownClasses(),
                 FakeNode.class.getName(),
                 place.name(),
                 place.data().toString(),
@@ -59,6 +62,12 @@ final class FakeNode implements AutoCloseable {
       throw new IOException("the node of a test did not start");
     }
     return node;
+  }
+
+  /** The process needs no library, and the JDK would search each jar for services. */
+  private static String ownClasses() {
+    URL folder = FakeNode.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(folder.toString())).toString();
   }
 
   Place place() {

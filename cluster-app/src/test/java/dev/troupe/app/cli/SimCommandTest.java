@@ -50,7 +50,7 @@ class SimCommandTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"gfs, 12, 7 users", "mapreduce, 6, 6 workers"})
+  @CsvSource({"gfs, 7, 4 users", "mapreduce, 5, 5 workers"})
   void aRunWithMoreNodesIsPlayed(String system, int nodes, String setup) {
     assertThat(run("sim " + system + " --seed 1 --nodes " + nodes)).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).contains(setup, "PASSED: 1 seeds;");

@@ -7,6 +7,11 @@ import dev.troupe.app.node.settings.NodeSettings;
 
 /** Prints the nodes whose default settings exceed this JVM's heap, which many of them follow. */
 public final class BudgetProbe {
+  private static final Config DEFAULTS =
+      ConfigFactory.parseResources("troupe-pekko.conf")
+          .withFallback(ConfigFactory.defaultReference())
+          .resolve();
+
   private BudgetProbe() {}
 
   /** Each argument is {@code voter:} or {@code worker:}, and the added roles with commas. */
@@ -27,8 +32,6 @@ public final class BudgetProbe {
     return ConfigFactory.parseString(
             "troupe.node { name = n1, data = /some/where, with = [%s], %s }"
                 .formatted(roles, others))
-        .withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
-        .withFallback(ConfigFactory.defaultReference())
-        .resolve();
+        .withFallback(DEFAULTS);
   }
 }

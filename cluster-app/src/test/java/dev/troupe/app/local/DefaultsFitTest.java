@@ -92,6 +92,8 @@ class DefaultsFitTest {
                 "-XX:+UseSerialGC",
                 "-XX:ActiveProcessorCount=" + jvm.processors(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-cp",
                 System.getProperty("java.class.path"),
                 BudgetProbe.class.getName()));

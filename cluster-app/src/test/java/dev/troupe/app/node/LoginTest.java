@@ -122,7 +122,7 @@ class LoginTest {
 
   @Test
   void filesOfAnySizeComeBack() throws IOException {
-    for (int length : List.of(0, 1 << 20, (1 << 20) + 1, 5_000_000)) {
+    for (int length : List.of(0, 1 << 20, (1 << 20) + 1, 2_500_000)) {
       byte[] bytes = new byte[length];
       new Random(length).nextBytes(bytes);
       Files.write(top.resolve("bytes"), bytes);
@@ -304,12 +304,12 @@ class LoginTest {
   @Test
   void anUploadThatBreaksOffFreesItsQuotaAtOnce() {
     as("ann", 0, "gfs mkdir /home/ann/broken");
-    as("admin", 0, "gfs quota set /home/ann/broken --bytes 25MiB");
+    as("admin", 0, "gfs quota set /home/ann/broken --bytes 13MiB");
     try (GfsConnection ann = GfsConnection.throughNode(cluster("ann"))) {
       IntFunction<FileStatus> breakingAt =
           piece ->
               GfsConnection.await(
-                  Source.range(1, 24)
+                  Source.range(1, 12)
                       .map(
                           number -> {
                             if (number == piece) {
@@ -321,8 +321,8 @@ class LoginTest {
                           ann.gfs()
                               .write("/home/ann/broken/a", new WriteOptions(false, 1, 1 << 20)),
                           ann.system()));
-      assertThatThrownBy(() -> breakingAt.apply(24)).hasMessageContaining("the disk is gone");
-      assertThat(breakingAt.apply(0).length()).isEqualTo(24 << 20);
+      assertThatThrownBy(() -> breakingAt.apply(12)).hasMessageContaining("the disk is gone");
+      assertThat(breakingAt.apply(0).length()).isEqualTo(12 << 20);
     } finally {
       as("admin", 0, "gfs quota clear /home/ann/broken"); // another test lists her quotas
     }

@@ -15,6 +15,7 @@ import dev.troupe.app.place.Ports;
 import dev.troupe.app.status.ClusterFile;
 import dev.troupe.app.status.ClusterView;
 import dev.troupe.app.status.NodeView;
+import dev.troupe.app.status.StatusClient;
 import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class NodesInThisJvm {
   private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
   /** Filling 64 MiB with random bytes is much of a node's start. */
-  private static final Config CHEAPER =
+  public static final Config CHEAPER =
       ConfigFactory.parseString("troupe.journal.reserve-bytes = 4 MiB");
 
   private final SortedMap<Integer, NodeRuntime> nodes = new TreeMap<>();
@@ -61,9 +62,10 @@ public final class NodesInThisJvm {
     for (int node = 0; node < count; node++) {
       start(node);
     }
-    Await.until(
+    awaitServing();
+    Unhurried.until(
         () -> {
-          lives.values().forEach(life -> life.getNow(null)); // throws what has ended a start
+          throwWhatEndedANode();
           return cluster.view().nodes().stream().allMatch(NodeView::ready);
         });
   }
@@ -110,7 +112,21 @@ public final class NodesInThisJvm {
     for (int node = 0; node < places().size(); node++) {
       start(node);
     }
+    awaitServing();
     cluster.awaitReady(Map.of(), LIMIT.multipliedBy(2));
+  }
+
+  /** To ask a port that is not open yet costs a search through all sockets of the machine. */
+  private void awaitServing() {
+    Await.until(
+        () -> {
+          throwWhatEndedANode();
+          return places().stream().map(Place::name).allMatch(said::contains);
+        });
+  }
+
+  private void throwWhatEndedANode() {
+    lives.values().forEach(life -> life.getNow(null));
   }
 
   public void begin(int index, Place place) {
@@ -230,14 +246,22 @@ public final class NodesInThisJvm {
 
   /** Waits until a node is ready in its so-manyth ActorSystem. */
   public void awaitReady(int node, int generation) {
-    Await.until(() -> generation(node) == generation && view(node).ready());
+    Unhurried.until(
+        () -> {
+          NodeView view = view(node);
+          return generation(view) == generation && view.ready();
+        });
   }
 
   public int generation(int node) {
-    return view(node).status().map(json -> json.path("generation").asInt()).orElse(0);
+    return generation(view(node));
+  }
+
+  private static int generation(NodeView view) {
+    return view.status().map(json -> json.path("generation").asInt()).orElse(0);
   }
 
   private NodeView view(int node) {
-    return cluster.view().nodes().get(node);
+    return new StatusClient().ask(List.of(places().get(node))).get(0);
   }
 }

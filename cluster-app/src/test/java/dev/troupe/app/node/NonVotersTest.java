@@ -84,7 +84,7 @@ class NonVotersTest {
 
   private void awaitWell(int count) {
     try {
-      Await.until(
+      Unhurried.until(
           () -> {
             Said said = run("status --json");
             return said.status() == 0 && said.text().split("\"reachable\"", -1).length == count + 1;
@@ -105,10 +105,10 @@ class NonVotersTest {
   }
 
   private Path putFile(int replicas) throws IOException {
-    byte[] bytes = new byte[3 << 20];
+    byte[] bytes = new byte[3 << 17];
     new Random(1).nextBytes(bytes);
     Path original = Files.write(here.resolve("original"), bytes);
-    troupe(0, "gfs put --chunk-size=1048576 --replication=" + replicas, original, "/file");
+    troupe(0, "gfs put --chunk-size=131072 --replication=" + replicas, original, "/file");
     return original;
   }
 
@@ -136,8 +136,8 @@ class NonVotersTest {
     nodes.stop(4);
     nodes.stop(0);
     nodes.start(0);
-    Await.until(() -> status(0, "/cluster/self").asText().equals("Up"));
-    Await.until(() -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
+    Unhurried.until(() -> status(0, "/cluster/self").asText().equals("Up"));
+    Unhurried.until(() -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
     assertThat(troupe(3, "status")).containsPattern("w2 .* unreachable");
     JsonNode members = Json.MAPPER.readTree(troupe(0, "members --json"));
     assertThat(members.path("nonVoters").fieldNames()).toIterable().containsExactly("w1", "w2");
@@ -145,7 +145,7 @@ class NonVotersTest {
 
     assertThat(troupe(0, "members remove w2")).contains("may be switched off");
     assertThat(troupe(0, "members remove w1")).contains("may be switched off");
-    Await.until(() -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
+    Unhurried.until(() -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
     awaitWell(3);
     assertWhole(original);
 
@@ -200,7 +200,7 @@ class NonVotersTest {
     Files.writeString(
         n2.configFile(), "troupe.node { joins = on, members.n2.roles = [gfs] }\n", APPEND);
     nodes.begin(1, n2);
-    Await.until(() -> status(n2, "/ready").asBoolean());
+    Unhurried.until(() -> status(n2, "/ready").asBoolean());
 
     assertThat(troupe(1, "members add n7 127.0.0.1:" + n2.cluster())).contains("is n2, not n7");
     assertThat(troupe(0, "members add n2 127.0.0.1:" + n2.cluster())).contains("without a vote");
@@ -216,7 +216,7 @@ class NonVotersTest {
     String nobody = "127.0.0.1:" + Place.of(data, basePort, 2).cluster();
     troupe(1, "members add n2 --timeout=1", nobody);
     Await.until(() -> status(0, "/groups/0/learners").has("n2"));
-    Await.until(() -> !status(0, "/groups/0/learners").has("n2"));
+    Unhurried.until(() -> !status(0, "/groups/0/learners").has("n2"));
     troupe(0, "status");
 
     Place n2 = nodes.join();

@@ -74,6 +74,9 @@ class OperationsTest {
               + "(\\{(?:[a-zA-Z_][a-zA-Z0-9_]*=\"(?:[^\"\\\\\\n]|\\\\.)*\",?)*\\})?"
               + " (\\S+)");
 
+  private static final Pattern COMMENT =
+      Pattern.compile("# (HELP|TYPE) [a-zA-Z_:][a-zA-Z0-9_:]* .+");
+
   @TempDir static Path folder;
   private static NodesInThisJvm nodes;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -107,7 +110,7 @@ class OperationsTest {
     try {
       Map<String, Double> samples = new TreeMap<>();
       for (String line : get(node).body().split("\n")) {
-        if (line.matches("# (HELP|TYPE) [a-zA-Z_:][a-zA-Z0-9_:]* .+")) {
+        if (COMMENT.matcher(line).matches()) {
           continue;
         }
         Matcher sample = SAMPLE.matcher(line);
@@ -325,7 +328,7 @@ class OperationsTest {
   @Test
   @Order(2)
   void aNodeIsAddedMadeLeaderAndRemovedFromTheCommandLine() throws Exception {
-    Await.until(() -> troupe("members").out().matches("(?s).*n1 +voter.*n3 +voter.*"));
+    Unhurried.until(() -> troupe("members").out().matches("(?s).*n1 +voter.*n3 +voter.*"));
     Place n4 = nodes.join();
     Said added = succeeds("members", "add", n4.name(), "127.0.0.1:" + n4.cluster());
     assertThat(added.out()).containsPattern("n4 +voter").containsPattern("n1 +voter");
@@ -334,7 +337,7 @@ class OperationsTest {
     Pattern won = Pattern.compile("troupe_raft_elections_won_total\\{group=\"kv\".*} [1-9]");
     Await.until(() -> won.matcher(scrape(n4)).find());
     // A busy machine's node may not answer the first time.
-    Await.until(() -> troupe("status").status() == 0);
+    Unhurried.until(() -> troupe("status").status() == 0);
 
     Said refused = troupe("members", "transfer", "n9");
     assertThat(refused.status()).isEqualTo(1);
@@ -345,11 +348,11 @@ class OperationsTest {
     assertThat(left.path("voters").fieldNames()).toIterable().containsExactly("n1", "n2", "n3");
     whoWasRemovedSaysSo(n4);
     nodes.stop(3);
-    Await.until(() -> troupe("members").status() == 0 && nodes.anyLeader().isPresent());
+    Unhurried.until(() -> troupe("members").status() == 0 && nodes.anyLeader().isPresent());
   }
 
   private void whoWasRemovedSaysSo(Place n4) throws Exception {
-    Await.until(() -> troupe("status").out().matches("(?s).*n4 +store +removed from .*"));
+    Unhurried.until(() -> troupe("status").out().matches("(?s).*n4 +store +removed from .*"));
     assertThat(troupe("status").status()).isEqualTo(ExitCode.DEGRADED);
     HttpResponse<String> health = get(n4, "/health");
     assertThat(health.statusCode()).isEqualTo(503);
@@ -392,7 +395,7 @@ class OperationsTest {
     nodes.stop(away);
     write(leader, 50);
     // Whoever leads: on a busy machine it may be another one by now.
-    Await.until(() -> ofLeader(now -> lag(now, away)) >= 50);
-    Await.until(() -> ofLeader(now -> lag(now, now == stays ? leader : stays)) == 0);
+    Unhurried.until(() -> ofLeader(now -> lag(now, away)) >= 50);
+    Unhurried.until(() -> ofLeader(now -> lag(now, now == stays ? leader : stays)) == 0);
   }
 }

@@ -8,7 +8,6 @@ import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.local.NodeConfigWriter;
 import dev.troupe.app.place.Ports;
-import dev.troupe.testing.Await;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -36,10 +35,10 @@ class RolesTest {
   @Test
   void aNodeWithoutTheStoreIsAWorkingNode() throws Exception {
     Files.writeString(
-        folder.resolve(NodeConfigWriter.COMMON_FILE), "troupe.node.members.n3.roles = [gfs]");
+        folder.resolve(NodeConfigWriter.COMMON_FILE), "troupe.node { roles = [store, gfs], members.n3.roles = [gfs] }");
     nodes = new NodesInThisJvm(folder, 3, AllServices::start);
     nodes.remember();
-    Await.until(() -> status() == ExitCode.OK);
+    Unhurried.until(() -> status() == ExitCode.OK);
     JsonNode third = json(2);
     assertThat(third.path("ready").asBoolean()).isTrue();
     assertThat(third.path("groups")).isEmpty();
@@ -55,7 +54,7 @@ class RolesTest {
   }
 
   private int status() {
-    return TroupeCommand.commandLine()
+    return TroupeCommand.commandLineFor("status")
         .setOut(new PrintWriter(Writer.nullWriter()))
         .execute("status", "--data", folder.toString());
   }

@@ -49,9 +49,8 @@ class TemplateTest {
   }
 
   /** With every key set, as if each # before one had been removed. */
-  private static Config allSet() throws IOException {
-    return ConfigFactory.parseString(template().replaceAll("(?m)^( *)#(?=[a-z])", "$1")).resolve();
-  }
+  private static final Config ALL_SET =
+      ConfigFactory.parseString(template().replaceAll("(?m)^( *)#(?=[a-z])", "$1")).resolve();
 
   static Stream<String> sections() {
     return Stream.concat(
@@ -74,7 +73,7 @@ class TemplateTest {
                 NOT_FOR_OPERATORS.stream()
                     .anyMatch(not -> key.equals(not) || key.startsWith(not + ".")));
     assertThat(defaults).isNotEmpty();
-    assertThat(leaves(allSet(), section)).isEqualTo(defaults);
+    assertThat(leaves(ALL_SET, section)).isEqualTo(defaults);
   }
 
   private static TreeMap<String, Object> leaves(Config config, String section) {

@@ -24,7 +24,7 @@ class SimRaftCommandTest {
 
   private int run(String line, BiFunction<RunSettings, String, RaftSimulation> simulations) {
     out.getBuffer().setLength(0);
-    CommandLine troupe = TroupeCommand.commandLine();
+    CommandLine troupe = TroupeCommand.commandLineFor("sim");
     CommandLine sim = troupe.getSubcommands().get("sim");
     sim.getCommandSpec().removeSubcommand("raft");
     sim.addSubcommand("raft", new SimRaftCommand(simulations));

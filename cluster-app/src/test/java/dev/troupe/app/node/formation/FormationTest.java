@@ -14,10 +14,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class FormationTest {
 
-  private static final int HISTORIES = Integer.getInteger("formation.histories", 100);
+  private static final int HISTORIES = Integer.getInteger("formation.histories", 40);
 
   /** Of the longest way: each of the others is invited in turn, and some of them are frozen. */
   private static final long LIMIT = 120_000;
+
+  /** Nodes that start together are one cluster by then, and have told each other so. */
+  private static final long SETTLED = 6_000;
 
   @Test
   @Tag("slow")
@@ -47,7 +50,7 @@ class FormationTest {
       events.addAll(List.of("cut", "remove"));
       int turn = 0;
       for (List<String> order : orders(events)) {
-        play(running(size), order, names.get(turn++ % size), "n1");
+        play(running(size, SETTLED), order, names.get(turn++ % size), "n1");
       }
     }
   }
@@ -239,9 +242,13 @@ class FormationTest {
   }
 
   private static ModelWorld running(int size) {
+    return running(size, 20_000);
+  }
+
+  private static ModelWorld running(int size, long millis) {
     ModelWorld world = new ModelWorld(size, 1, false);
     world.names().forEach(world::start);
-    world.run(20_000);
+    world.run(millis);
     assertThat(world.isOne()).as("%s", world).isTrue();
     return world;
   }

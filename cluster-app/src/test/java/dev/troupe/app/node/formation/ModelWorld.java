@@ -165,15 +165,19 @@ final class ModelWorld {
     }
     elect();
     clusters().forEach(this::gossip);
-    List<ModelNode> order = new ArrayList<>(awake());
+    List<ModelNode> order = awake();
     java.util.Collections.shuffle(order, random);
     order.forEach(this::act);
   }
 
   private List<ModelNode> awake() {
-    return nodes.values().stream()
-        .filter(node -> node.isAwake() && node.restartAt == Long.MAX_VALUE)
-        .toList();
+    List<ModelNode> awake = new ArrayList<>();
+    for (ModelNode node : nodes.values()) {
+      if (node.isAwake() && node.restartAt == Long.MAX_VALUE) {
+        awake.add(node);
+      }
+    }
+    return awake;
   }
 
   private Set<ModelCluster> clusters() {
@@ -188,7 +192,7 @@ final class ModelWorld {
   }
 
   private boolean passes(ModelNode from, ModelNode to) {
-    return !cuts.contains(from.address + ">" + to.address);
+    return cuts.isEmpty() || !cuts.contains(from.address + ">" + to.address);
   }
 
   // ---- the store's group
@@ -199,11 +203,12 @@ final class ModelWorld {
   }
 
   private boolean hasMajority(ModelNode candidate) {
-    long votes =
-        awake().stream()
-            .filter(node -> voters.contains(node.address))
-            .filter(node -> node == candidate || canVote(candidate, node))
-            .count();
+    int votes = 0;
+    for (ModelNode node : awake()) {
+      if (voters.contains(node.address) && (node == candidate || canVote(candidate, node))) {
+        votes++;
+      }
+    }
     return votes > voters.size() / 2;
   }
 
@@ -304,13 +309,7 @@ final class ModelWorld {
     if (!node.seeds.isEmpty() && node.cluster == null) {
       ask(node);
     }
-    boolean first =
-        node.cluster != null
-            && awake().stream()
-                    .filter(other -> other.cluster == node.cluster && passes(other, node))
-                    .findFirst()
-                    .orElse(node)
-                == node;
+    boolean first = node.cluster != null && firstHeardBy(node) == node;
     Set<String> known = new TreeSet<>(nodes.keySet());
     known.removeAll(removed);
     known.remove(node.address);
@@ -318,8 +317,18 @@ final class ModelWorld {
       carryOut(node, step);
     }
     if (now % 1_000 == 0) {
-      others(node).forEach(other -> send(node, other));
+      Beacon beacon = node.beacon();
+      others(node).forEach(other -> send(node, other, beacon));
     }
+  }
+
+  private ModelNode firstHeardBy(ModelNode node) {
+    for (ModelNode other : awake()) {
+      if (other.cluster == node.cluster && passes(other, node)) {
+        return other;
+      }
+    }
+    return node;
   }
 
   private void carryOut(ModelNode node, Formation.Step step) {
@@ -333,7 +342,7 @@ final class ModelWorld {
     }
   }
 
-  private void send(ModelNode from, ModelNode to) {
+  private void send(ModelNode from, ModelNode to, Beacon beacon) {
     if (!to.isRunning || to.restartAt != Long.MAX_VALUE || !passes(from, to)) {
       return;
     }
@@ -342,7 +351,7 @@ final class ModelWorld {
         from.complain(to.address, now);
       }
     } else {
-      to.inbox.add(from.beacon());
+      to.inbox.add(beacon);
     }
   }
 

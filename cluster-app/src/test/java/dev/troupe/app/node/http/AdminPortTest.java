@@ -10,6 +10,8 @@ import dev.troupe.app.login.AdminTunnel;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodeConfig;
 import dev.troupe.app.node.NodeRuntime;
+import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.Unhurried;
 import dev.troupe.app.node.settings.InitTest;
 import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.place.Place;
@@ -19,7 +21,6 @@ import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.status.StatusClient;
 import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientTls;
-import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -59,7 +60,7 @@ public class AdminPortTest {
 
   /** Runs the only node of a folder of {@code init} in this JVM, and waits until it is well. */
   public static NodeRuntime startNode(Path top) throws Exception {
-    Config config = NodeConfig.load(top.resolve("n1/node.conf"));
+    Config config = NodesInThisJvm.CHEAPER.withFallback(NodeConfig.load(top.resolve("n1/node.conf")));
     CompletableFuture<Void> serves = new CompletableFuture<>();
     NodeRuntime node =
         new NodeRuntime(
@@ -75,7 +76,7 @@ public class AdminPortTest {
         .start();
     serves.get(3, TimeUnit.MINUTES);
     KnownCluster cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
-    Await.until(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
+    Unhurried.until(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
     return node;
   }
 

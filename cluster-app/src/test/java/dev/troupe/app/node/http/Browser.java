@@ -32,6 +32,9 @@ public final class Browser implements AutoCloseable {
 
   private static final Duration LIMIT = dilated(Duration.ofMinutes(2));
 
+  /** Each look keeps three processes busy. */
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(80);
+
   private static final List<String> FLAGS =
       List.of(
           "--headless",
@@ -42,6 +45,8 @@ public final class Browser implements AutoCloseable {
           "--disable-background-networking",
           "--disable-component-update",
           "--disable-sync",
+          "--disable-extensions",
+          "--disable-smooth-scrolling",
           "--no-proxy-server",
           "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 
@@ -145,6 +150,7 @@ public final class Browser implements AutoCloseable {
     devTools(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    await("a width of " + width, () -> eval("innerWidth").asInt() == width);
   }
 
   void downloadTo(Path folder) {
@@ -214,7 +220,16 @@ public final class Browser implements AutoCloseable {
 
   private void await(String what, BooleanSupplier condition) {
     try {
-      Await.until(what, LIMIT, () -> holds(condition));
+      Await.until(
+          what,
+          LIMIT,
+          () -> {
+            boolean holds = holds(condition);
+            if (!holds) {
+              Await.pause(BETWEEN_LOOKS);
+            }
+            return holds;
+          });
     } catch (AssertionError late) {
       String shown = text().replace("\n", " | ");
       throw new AssertionError("the page lacks " + what + ": " + shown + "\n" + complaints(), late);
@@ -226,7 +241,11 @@ public final class Browser implements AutoCloseable {
     return post("/se/log", Map.of("type", "browser")).findValuesAsText("message");
   }
 
+  /** Takes one only with {@code -Dpage.screenshots=true}: it is for people, and costs much. */
   public void screenshot(Path file) throws IOException {
+    if (!Boolean.getBoolean("page.screenshots")) {
+      return;
+    }
     JsonNode image = devTools("Page.captureScreenshot", Map.of());
     Files.write(file, Base64.getDecoder().decode(image.path("data").asText()));
   }

@@ -47,7 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A user's way through the page in Chromium, on a voter and a node without a vote. Each view is
- * also checked at a phone's width. The screenshots are left in {@code target/page}.
+ * also checked at a phone's width. With {@code -Dpage.screenshots=true}, screenshots are left in
+ * {@code target/page}.
  */
 @Tag("slow")
 @Tag("node")

@@ -8,6 +8,7 @@ import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.client.MembersClient;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.Unhurried;
 import dev.troupe.app.node.masters.MasterGroup;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.routes.LocalHttp;
@@ -39,11 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class RemovalTest {
   private static final Duration LIMIT = MembersClient.MOST_LIMIT;
+  private static final int CHUNK = 128 << 10;
 
   @TempDir static Path data;
   @TempDir static Path here;
   private static NodesInThisJvm nodes;
   private static Path original;
+  private static Path shared;
 
   @BeforeAll
   static void start() throws IOException {
@@ -51,14 +54,19 @@ class RemovalTest {
     nodes = new NodesInThisJvm(data, 3, AllServices::start);
     nodes.remember();
     awaitWell();
-    byte[] bytes = new byte[12 << 20];
-    new Random(1).nextBytes(bytes);
-    original = Files.write(here.resolve("original"), bytes);
+    original = write("original", 12 * CHUNK);
+    shared = write("shared", 12 << 20); // Petal places each mebibyte by itself
     for (int replicas = 1; replicas <= 3; replicas++) {
       troupe(
-          0, "gfs put --chunk-size=1048576 --replication=" + replicas, original, "/r" + replicas);
+          0, "gfs put --chunk-size=" + CHUNK + " --replication=" + replicas, original, "/r" + replicas);
     }
-    troupe(0, "fs put", original, "/shared");
+    troupe(0, "fs put", shared, "/shared");
+  }
+
+  private static Path write(String name, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    new Random(1).nextBytes(bytes);
+    return Files.write(here.resolve(name), bytes);
   }
 
   @AfterAll
@@ -88,7 +96,7 @@ class RemovalTest {
   }
 
   private static void awaitWell() {
-    Await.until(() -> run("status").status() == 0);
+    Unhurried.until(() -> run("status").status() == 0);
   }
 
   private static JsonNode status(int node, String pointer) {
@@ -105,7 +113,7 @@ class RemovalTest {
     for (String get : List.of("gfs get /r1", "gfs get /r2", "gfs get /r3", "fs get /shared")) {
       Path copy = here.resolve("copy");
       troupe(0, get, copy);
-      assertThat(Files.mismatch(copy, original)).as(get).isEqualTo(-1);
+      assertThat(Files.mismatch(copy, get.startsWith("fs") ? shared : original)).as(get).isEqualTo(-1);
       Files.delete(copy);
     }
   }
@@ -115,13 +123,13 @@ class RemovalTest {
   void aDeadNodeWithTheOnlyCopiesIsNotRemovedNorALiveOneThatTheMajorityNeeds() throws Exception {
     assertThat(troupe(0, "gfs locations /r1")).contains("n3");
     nodes.stop(2);
-    Await.until(() -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
+    Unhurried.until(() -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
     assertThat(troupe(1, "members remove n3 --timeout=10")).contains("n3 is not removed", "/r1");
     assertThat(troupe(3, "members remove n2 --timeout=2")).contains("no majority while n3");
     nodes.start(2);
     awaitWell();
     troupe(0, "members remove n3 --cancel");
-    Await.until(() -> partitionsOf("n3") == 16);
+    Unhurried.until(() -> partitionsOf("n3") == 16);
     assertAllFilesAreWhole();
   }
 
@@ -131,7 +139,7 @@ class RemovalTest {
     Place n4 = nodes.join();
     troupe(0, "members add n4 127.0.0.1:" + n4.cluster());
     awaitWell();
-    Await.until(() -> partitionsOf("n4") > 0);
+    Unhurried.until(() -> partitionsOf("n4") > 0);
     Await.until(
         () ->
             new MembersClient()
@@ -143,10 +151,10 @@ class RemovalTest {
     String next = status(0, "/services/masters/active").asText().equals("n1") ? "n2" : "n1";
     long term = status(0, "/services/masters/term").asLong();
     Raft.get(nodes.system(0)).transferLeadership(MasterGroup.NAME, Optional.of(next), LIMIT);
-    Await.until(() -> status(0, "/services/masters/term").asLong() > term);
+    Unhurried.until(() -> status(0, "/services/masters/term").asLong() > term);
 
     // Nobody asks again: the next masters know from their journal.
-    Await.until(() -> partitionsOf("n3") == 0);
+    Unhurried.until(() -> partitionsOf("n3") == 0);
     troupe(0, "gfs put", original, "/later");
     assertThat(troupe(0, "gfs locations /later")).doesNotContain("n3");
   }

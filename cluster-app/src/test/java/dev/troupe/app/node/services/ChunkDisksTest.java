@@ -6,6 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.Unhurried;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.testing.Await;
@@ -67,7 +68,7 @@ class ChunkDisksTest {
             .formatted(CHUNK));
     nodes = new NodesInThisJvm(data, 2, AllServices::start);
     nodes.remember();
-    Await.until(() -> run("status").status() == ExitCode.OK);
+    Unhurried.until(() -> run("status").status() == ExitCode.OK);
     byte[] bytes = new byte[CHUNKS * CHUNK];
     new Random(1).nextBytes(bytes);
     Said put = run("gfs", "put", Files.write(here.resolve("file"), bytes), "/file");
@@ -131,7 +132,7 @@ class ChunkDisksTest {
 
     Files.delete(second);
 
-    Await.until(() -> run("status").status() == ExitCode.OK);
+    Unhurried.until(() -> run("status").status() == ExitCode.OK);
     assertThat(status(1).disks()).hasSize(2).noneMatch(ChunkServerStatus.Disk::failed);
   }
 }

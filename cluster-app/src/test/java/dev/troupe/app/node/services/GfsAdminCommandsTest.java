@@ -8,7 +8,7 @@ import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
-import dev.troupe.testing.Await;
+import dev.troupe.app.node.Unhurried;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -58,11 +58,11 @@ class GfsAdminCommandsTest {
     NodesInThisJvm nodes = new NodesInThisJvm(data, 2, AllServices::start);
     try {
       nodes.remember();
-      Await.until(() -> run("status").status() == ExitCode.OK);
+      Unhurried.until(() -> run("status").status() == ExitCode.OK);
       Path file = Files.writeString(here.resolve("file"), "words");
       troupe(0, "gfs", "put", "--replication=2", file, "/d/whole");
       assertThat(troupe(0, "gfs", "fsck")).contains("checked 1 file with 1 chunk in /: healthy");
-      Await.until(() -> troupe(0, "gfs", "df").matches("(?s).*total +2 +10 B .*"));
+      Unhurried.until(() -> troupe(0, "gfs", "df").matches("(?s).*total +2 +10 B .*"));
       JsonNode df = Json.MAPPER.readTree(troupe(0, "gfs", "df", "--json"));
       assertThat(df.at("/chunkServers/1/state").asText()).isEqualTo("serving");
       assertThat(troupe(0, "gfs", "balance")).contains("balanced within 10%: moved 0 chunks");

@@ -7,8 +7,8 @@ import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.Unhurried;
 import dev.troupe.app.place.Place;
-import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -75,7 +75,7 @@ class LostChunksTest {
     NodesInThisJvm nodes = new NodesInThisJvm(data, 2, AllServices::start);
     try {
       nodes.remember();
-      Await.until(() -> run("status").status() == ExitCode.OK);
+      Unhurried.until(() -> run("status").status() == ExitCode.OK);
       Path file = Files.writeString(here.resolve("file"), "words");
       troupe(0, "gfs", "put", "--replication=2", file, "/kept");
       troupe(0, "gfs", "put", "--replication=1", file, "/gone");
@@ -90,17 +90,17 @@ class LostChunksTest {
       // Emptied first: the chunkserver has the file open, and could still read it.
       Files.delete(Files.write(replica, new byte[0]));
 
-      Await.until(
+      Unhurried.until(
           () -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 503));
-      Await.until(() -> run("status").text().contains("degraded: 1 chunk is lost (/gone)"));
+      Unhurried.until(() -> run("status").text().contains("degraded: 1 chunk is lost (/gone)"));
       troupe(ExitCode.DEGRADED, "status");
       assertThat(troupe(ExitCode.FAILED, "gfs", "get", "/gone", here.resolve("copy")))
           .contains("/gone: chunk 0 is lost", "last on " + holder);
       troupe(0, "gfs", "get", "/kept", here.resolve("copy"));
 
       troupe(0, "gfs", "rm", "/gone");
-      Await.until(() -> run("status").status() == ExitCode.OK);
-      Await.until(
+      Unhurried.until(() -> run("status").status() == ExitCode.OK);
+      Unhurried.until(
           () -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 200));
     } finally {
       nodes.stop();

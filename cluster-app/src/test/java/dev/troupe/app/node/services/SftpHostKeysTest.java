@@ -9,8 +9,8 @@ import dev.troupe.app.json.Json;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Commands;
 import dev.troupe.app.node.NodesInThisJvm;
+import dev.troupe.app.node.Unhurried;
 import dev.troupe.app.place.Place;
-import dev.troupe.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -54,7 +54,7 @@ class SftpHostKeysTest {
       Place added = nodes.join();
       String address = "127.0.0.1:" + added.cluster();
       assertThat(
-              TroupeCommand.commandLine()
+              TroupeCommand.commandLineFor("members")
                   .execute(
                       "members", "add", added.name(), address, "--timeout=60", "--data=" + data))
           .isZero();
@@ -63,7 +63,7 @@ class SftpHostKeysTest {
       }
       nodes.stop(masters);
       Place last = places.get((masters + 2) % 3);
-      Await.until(() -> !List.of("", home.name()).contains(masters(last)));
+      Unhurried.until(() -> !List.of("", home.name()).contains(masters(last)));
       try (Socket three = connect(last)) {
         assertThat(publicKeys(last, three)).isEqualTo(keys);
       }

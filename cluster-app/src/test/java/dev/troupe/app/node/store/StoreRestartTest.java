@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,13 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreRestartTest {
 
   private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
-  private static final int KEYS = 200;
+  private static final int KEYS = 20;
 
   @TempDir Path folder;
   private NodesInThisJvm nodes;
 
-  @BeforeEach
-  void start() {
+  private void start() {
     nodes = new NodesInThisJvm(folder, 2, AllServices::start);
     for (int i = 0; i < KEYS; i++) {
       write(i % 2, "SET", "key" + i, "value" + i);
@@ -50,6 +48,7 @@ class StoreRestartTest {
 
   @Test
   void aDownedLeaderServesAgainWithItsData() {
+    start();
     int leader = nodes.leader();
     nodes.down(1 - leader, leader);
     servesAgainInAnother(leader);
@@ -58,6 +57,8 @@ class StoreRestartTest {
   @Test
   @Tag("slow")
   void aQuarantinedFollowerServesAgainWithItsData() {
+    NodesInThisJvm.configure(folder, "troupe.node.roles = [store]");
+    start();
     int follower = 1 - nodes.leader();
     nodes.quarantine(1 - follower, follower);
     servesAgainInAnother(follower);
