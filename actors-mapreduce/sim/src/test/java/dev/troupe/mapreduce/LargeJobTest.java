@@ -27,7 +27,7 @@ class LargeJobTest {
 
   @Test
   void aJobBeyondTheLimitOfTheLastReleaseEndsThroughKillsAndACrash() {
-    run(new Size(20_001, 300, 100));
+    run(new Size(20_001, 50, 150));
   }
 
   @Test

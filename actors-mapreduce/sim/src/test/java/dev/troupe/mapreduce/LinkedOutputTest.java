@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -26,12 +27,19 @@ class LinkedOutputTest {
 
   private record Outcome(List<String> parts, long shuffled) {}
 
+  /** Of a run in which all links can be made. */
+  private static Outcome linked;
+
   @TempDir Path disks;
+
+  @BeforeAll
+  static void runWithLinks(@TempDir Path own) {
+    linked = run(own, MapReduceWorld.ONE_MACHINE, world -> {});
+  }
 
   @Test
   void onlyEachNodesFirstBatchCarriesBytes() {
     Outcome fetched = run(MapReduceWorld.SHORT_TIMES);
-    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
 
     assertThat(linked.parts()).hasSize(3).isEqualTo(fetched.parts());
     long firstBatches = 3 * 2 * 1_024;
@@ -42,7 +50,6 @@ class LinkedOutputTest {
   @Test
   @EnabledIf("hasOtherFileSystem")
   void outputOnAnotherFileSystemIsFetched() throws IOException {
-    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
     Path elsewhere = Files.createTempDirectory(OTHER_FILE_SYSTEM, "troupe-test-");
     try {
       Files.createSymbolicLink(Files.createDirectories(disks).resolve("n2"), elsewhere);
@@ -57,8 +64,7 @@ class LinkedOutputTest {
 
   @Test
   void whenALaterLinkFailsTheRestIsFetched() {
-    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
-    Outcome blocked = run(MapReduceWorld.ONE_MACHINE, LinkedOutputTest::takeNamesOfLaterLinks);
+    Outcome blocked = run(disks, MapReduceWorld.ONE_MACHINE, LinkedOutputTest::takeNamesOfLaterLinks);
 
     assertThat(blocked.parts()).isEqualTo(linked.parts());
     assertThat(blocked.shuffled()).isGreaterThan(3 * linked.shuffled());
@@ -66,9 +72,9 @@ class LinkedOutputTest {
 
   @Test
   void aNodeThatStartsAgainWithoutLinksHasTheRestOfItsOutputFetched() {
-    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
     Outcome changed =
         run(
+            disks,
             MapReduceWorld.ONE_MACHINE,
             world -> {
               awaitLinks(world);
@@ -101,10 +107,10 @@ class LinkedOutputTest {
   }
 
   private Outcome run(String settings) {
-    return run(settings, world -> {});
+    return run(disks, settings, world -> {});
   }
 
-  private Outcome run(String settings, Consumer<MapReduceWorld> meanwhile) {
+  private static Outcome run(Path disks, String settings, Consumer<MapReduceWorld> meanwhile) {
     try (OneOwner jobs = new OneOwner(disks, "LinkedOutputTest", settings)) {
       jobs.world.withDurations(random -> Duration.ofMillis(100));
       jobs.world.sim.runFor(Duration.ofSeconds(1));

@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 /** {@code ./troupe sim mapreduce --nodes N}. */
 class MoreNodesTest {
 
+  /** No other test has this seed, since a run's folder is named after it. */
   private static CountedReport run(int nodes) {
     return new MapReduceSimulation("./troupe sim mapreduce --nodes " + nodes + " --seed {seed}")
         .withNodes(nodes)
-        .run(1);
+        .run(13);
   }
 
   @Test

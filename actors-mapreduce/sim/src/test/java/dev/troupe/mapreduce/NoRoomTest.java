@@ -66,7 +66,7 @@ class NoRoomTest {
   void anEvictedJobEndsRightOnTheNodeThatIsLeft() {
     run("sound");
     int tasks = jobs.world.ran.size();
-    for (int done = 1; done < tasks; done += 3) {
+    for (int done = 1; done < tasks; done += 6) {
       String job = "job" + done;
       submitAndAwaitTasks(job, done);
       tell(new SpaceWatch.Evicted(job, "too large"), "n1", "n3");

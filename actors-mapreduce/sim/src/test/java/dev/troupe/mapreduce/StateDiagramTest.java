@@ -66,7 +66,8 @@ class StateDiagramTest {
     Set<String> drawn = StateDiagram.arrows(Path.of("../README.md"), "A job at its coordinator");
     runWithoutInputIntoAFolderThatAppears();
     runMapOnlyWithoutInput();
-    for (long seed = 1; seed <= 80 && !seen.containsAll(drawn); seed++) {
+    // Few seeds take all the other arrows in one run, as this one does.
+    for (long seed = 3; seed <= 80 && !seen.containsAll(drawn); seed++) {
       MapReduceSimulationTest.run(seed);
     }
 

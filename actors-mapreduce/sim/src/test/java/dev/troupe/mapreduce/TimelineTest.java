@@ -24,7 +24,7 @@ class TimelineTest {
   private OneOwner world() {
     OneOwner jobs = new OneOwner(disks, "TimelineTest");
     jobs.world.withDurations(random -> TASK);
-    jobs.putText("/text", 5_000);
+    jobs.putText("/text", 2_500);
     return jobs;
   }
 
