@@ -5,9 +5,11 @@ import zlib
 
 import pylibmc
 import pymemcache
-from django.core.cache.backends import memcached as django
 
 driver, (port, seed, steps) = sys.argv[1], map(int, sys.argv[2:])
+is_django = driver.startswith("django")
+if is_django:
+    from django.core.cache.backends import memcached as django
 pick = random.Random(seed).choice
 ADDRESS = f"127.0.0.1:{port}"
 PATIENT = {"_poll_timeout": 120000, "connect_timeout": 120000, "tcp_nodelay": True, "cas": True}
@@ -23,7 +25,6 @@ client = {
     "django-pymemcache": lambda: django.PyMemcacheCache(ADDRESS, {"OPTIONS": {"no_delay": True}}),
     "django-pylibmc": lambda: django.PyLibMCCache(ADDRESS, {"OPTIONS": {"behaviors": PATIENT}}),
 }[driver]()
-is_django = driver.startswith("django")
 many, clear = ("many", "clear") if is_django else ("multi", "flush_all")
 
 

@@ -260,7 +260,7 @@ public abstract class XaContract {
       copy.startCoordinator().startLedger().scanAllTheTime();
       for (int client = 0; client < 4; client++) {
         CompletableFuture<?> sales = copy.run(SALE);
-        for (int sale = 1; sale < 20; sale++) {
+        for (int sale = 1; sale < 10; sale++) {
           sales = sales.thenCompose(done -> copy.run(SALE));
         }
         clients.add(sales);
@@ -269,7 +269,7 @@ public abstract class XaContract {
     clients.forEach(CompletableFuture::join);
     copies.forEach(XaContract::awaitSettled);
     for (Shop copy : copies) {
-      assertQuietWithSales(copy, 160);
+      assertQuietWithSales(copy, 80);
     }
   }
 

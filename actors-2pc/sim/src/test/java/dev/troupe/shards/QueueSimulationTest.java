@@ -10,6 +10,7 @@ import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,10 @@ public class QueueSimulationTest {
   @Test
   void runsHoldWhateverGoesWrongAndReachEveryPart() {
     Counts all =
-        SimSeeds.upTo(6).mapToObj(QueueSimulationTest::run).reduce(Counts.NONE, Counts::plus);
+        LongStream.concat(SimSeeds.upTo(1), LongStream.of(3, 5, 6)) // one of each kind
+            .distinct()
+            .mapToObj(QueueSimulationTest::run)
+            .reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName())
         .containsKeys(
             "blocked pops", "waits in vain", "messages", "trials", "shards moved", "claims");

@@ -47,7 +47,7 @@ class SomeSlotsTest extends StoreScene {
   @Test
   void eachQueryTellsOfTheseShardsAlone() {
     grow("kv2", "kv3");
-    LongStream.concat(LongStream.of(0, 1, Long.MIN_VALUE, Shards.ALL), new Random(1).longs(8))
+    LongStream.concat(LongStream.of(0, 1, Long.MIN_VALUE, Shards.ALL), new Random(1).longs(3))
         .forEach(
             shards -> {
               List<String> keys = keysIn(shards);

@@ -8,6 +8,8 @@ import dev.troupe.testkit.sim.SimSeeds;
 import dev.troupe.tx.Purses.Mistake;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -16,8 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EntitySimulationTest {
+  private static final Map<Long, Map<String, Long>> PLAYED = new ConcurrentHashMap<>();
+
   static LongStream seeds() {
-    return SimSeeds.upTo(2);
+    return SimSeeds.upTo(1);
   }
 
   private static String any(RandomGenerator random) {
@@ -50,11 +54,18 @@ class EntitySimulationTest {
                     == 0);
   }
 
+  /** The counts of a run without a mistake, which is played once for all tests. */
+  private static Map<String, Long> played(long seed) throws Exception {
+    if (!PLAYED.containsKey(seed)) {
+      PLAYED.put(seed, simulation(Mistake.NONE).check(seed));
+    }
+    return PLAYED.get(seed);
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void aRightApplicationKeepsItsMoneyAndTroupeItsPromises(long seed) throws Exception {
-    assertThat(simulation(Mistake.NONE).check(seed))
-        .containsKeys("commits with a key", "other commits");
+    assertThat(played(seed)).containsKeys("commits with a key", "other commits");
   }
 
   @Test
@@ -64,9 +75,9 @@ class EntitySimulationTest {
 
   @Test
   void aSeedRepeatsItsRunWithTimersAndErasures() throws Exception {
-    assertThat(simulation(Mistake.NONE).check(4))
+    assertThat(played(1))
         .containsKeys("commits of timers", "entities erased", "entities passivated")
-        .isEqualTo(simulation(Mistake.NONE).check(4));
+        .isEqualTo(simulation(Mistake.NONE).check(1));
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -33,6 +34,9 @@ class DeploymentTest {
   private static final List<String> ACCOUNTS =
       IntStream.range(0, 12).mapToObj(i -> "a" + i).toList();
   private static final int TRANSFERS_PER_STEP = 10;
+
+  /** Between the transfers of a node that is warm, so that the load leaves the processor free. */
+  private static final int PAUSE_MILLIS = 50;
 
   @AutoClose
   private final TroupeCluster cluster =
@@ -87,7 +91,9 @@ class DeploymentTest {
                     moved.merge(to, cents, Long::sum);
                     transfers.incrementAndGet();
                     next(done + 1);
-                  });
+                  },
+                  CompletableFuture.delayedExecutor(
+                      warm.isDone() ? PAUSE_MILLIS : 0, TimeUnit.MILLISECONDS));
     }
 
     void drain() {

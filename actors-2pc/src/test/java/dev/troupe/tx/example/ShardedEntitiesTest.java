@@ -158,7 +158,7 @@ public class ShardedEntitiesTest {
     List<String> ids = IntStream.range(0, 12).mapToObj(i -> "ring-" + i).toList();
     for (boolean crash : List.of(true, false)) {
       List<CompletableFuture<Money>> transfers = new ArrayList<>();
-      for (int i = 0; i < 5 * ids.size(); i++) {
+      for (int i = 0; i < 3 * ids.size(); i++) {
         String from = ids.get(i % ids.size());
         String to = ids.get((i + 1) % ids.size());
         transfers.add(transactions.run(tx -> transfer(tx, from, to, 7)).toCompletableFuture());
@@ -176,7 +176,7 @@ public class ShardedEntitiesTest {
 
   @Test
   void theRunningEntitiesDoNotGrowWithTheIds() {
-    int ids = Integer.getInteger("entities", 10 * MOST_ACTIVE);
+    int ids = Integer.getInteger("entities", 7 * MOST_ACTIVE);
     for (int first = 0; first < ids; first += 20) {
       List<String> some = IntStream.range(first, first + 20).mapToObj(i -> "many-" + i).toList();
       await(

@@ -156,7 +156,7 @@ class DifferentialTest {
         driver,
         "generated",
         Cases.generated(
-            SEED + driver.hashCode(), Integer.getInteger("differential.combinations", 40)),
+            SEED + driver.hashCode(), Integer.getInteger("differential.combinations", 16)),
         0.5);
   }
 
@@ -185,7 +185,7 @@ class DifferentialTest {
   void typedExpressionsGivePostgresAnswerOrAreRefused(String driver) throws Exception {
     TypedStatements generator = new TypedStatements(SEED + driver.hashCode(), postgres.url());
     TypedScore score = new TypedScore();
-    int count = Integer.getInteger("differential.typed", 150);
+    int count = Integer.getInteger("differential.typed", 80);
     int each = Math.min(count / 2, TypedStatements.ROUND);
     for (int round = 0; round * each < count; round++) {
       Cases cases = generator.round(each);

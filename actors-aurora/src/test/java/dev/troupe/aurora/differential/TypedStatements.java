@@ -44,11 +44,14 @@ final class TypedStatements {
         AND name NOT LIKE '"%' AND name <> 'real' AND reads(name, sample) ORDER BY 1, 2
       """;
 
+  /** By the server's URL. */
+  private static final Map<String, Map<String, List<String>>> CATALOGUES = new HashMap<>();
+
   private final Map<String, List<String>> rules = new HashMap<>();
   private final Random random;
 
   /** The types of PostgreSQL's catalogue, with the samples that each reads. */
-  private final Map<String, List<String>> catalogue = new TreeMap<>();
+  private final Map<String, List<String>> catalogue;
 
   TypedStatements(long seed, String postgres) throws IOException, SQLException {
     random = new Random(seed);
@@ -60,21 +63,27 @@ final class TypedStatements {
         rule.addAll(List.of(line.split(" \\| ", -1)));
       }
     }
-    readCatalogue(postgres);
+    if (!CATALOGUES.containsKey(postgres)) {
+      CATALOGUES.put(postgres, readCatalogue(postgres, rules.get("samples")));
+    }
+    catalogue = CATALOGUES.get(postgres);
+    rules.put("all-types", List.copyOf(catalogue.keySet()));
   }
 
-  private void readCatalogue(String url) throws SQLException {
+  private static Map<String, List<String>> readCatalogue(String url, List<String> samples)
+      throws SQLException {
+    Map<String, List<String>> catalogue = new TreeMap<>();
     try (Connection db = DriverManager.getConnection("jdbc:" + url)) {
       db.createStatement().execute(READS);
       PreparedStatement query = db.prepareStatement(CATALOGUE);
-      query.setArray(1, db.createArrayOf("text", rules.get("samples").toArray()));
+      query.setArray(1, db.createArrayOf("text", samples.toArray()));
       for (ResultSet rows = query.executeQuery(); rows.next(); ) {
         catalogue
             .computeIfAbsent(rows.getString(1), it -> new ArrayList<>())
             .add(rows.getString(2));
       }
     }
-    rules.put("all-types", List.copyOf(catalogue.keySet()));
+    return catalogue;
   }
 
   /** Draws each line of a rule. */

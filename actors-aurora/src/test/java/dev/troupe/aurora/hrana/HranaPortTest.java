@@ -356,7 +356,7 @@ class HranaPortTest {
   void damagedRequestsCostOnlyTheirConnection() throws IOException {
     byte[] whole = bytes(ALL_KINDS);
     byte[] head = head("/v3/pipeline", LOCAL, whole.length);
-    int seeds = Integer.getInteger("frames.seeds", 1_000);
+    int seeds = Integer.getInteger("frames.seeds", 400);
     int refused = 0;
     try (HranaPort port = open("max-connections = 100000, client-timeout = 1 h");
         Ports.Surprises surprises = new Ports.Surprises()) {

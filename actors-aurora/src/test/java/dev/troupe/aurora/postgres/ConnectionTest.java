@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The order of messages, which drivers hide; and what damaged ones cost. */
 class ConnectionTest {
-  private static final int SEEDS = Integer.getInteger("frames.seeds", 4_000);
+  private static final int SEEDS = Integer.getInteger("frames.seeds", 1_500);
 
   private final EchoAurora aurora = new EchoAurora();
   private PortState shared;

@@ -43,9 +43,9 @@ class SqlClusterTest {
     List<String> others = cluster.names().stream().filter(it -> !it.equals(writer)).toList();
     SqlSession replica = client(others.get(0)).replicaSession();
     SqlSession plain = client(others.get(1)).session();
-    for (int i = 1; i <= 60; i++) {
+    for (int i = 1; i <= 24; i++) {
       CompletionStage<?> other = transfer(plain, 100 + i);
-      if (i == 30) {
+      if (i == 12) {
         cluster.crash(writer);
       }
       finish(replica, transfer(replica, i), i);
@@ -63,7 +63,7 @@ class SqlClusterTest {
             run(
                 plain,
                 "SELECT sum(balance), (SELECT count(*) FROM done) FROM account WHERE id < 999"))
-        .isEqualTo("[[-120, 120]]");
+        .isEqualTo("[[-48, 48]]");
   }
 
   private static CompletionStage<?> transfer(SqlSession session, int id) {

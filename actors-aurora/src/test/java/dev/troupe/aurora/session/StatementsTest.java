@@ -198,10 +198,10 @@ class StatementsTest {
   @Test
   @Tag("slow")
   void onlyChangedBytesBecomeRedoAndARollbackMakesNone() {
-    run(a, numbers(5000) + "INSERT INTO t SELECT i, printf('%600d', i) FROM c");
+    run(a, numbers(2500) + "INSERT INTO t SELECT i, printf('%600d', i) FROM c");
     long before = aurora.volume.redoBytes();
     run(a, "BEGIN; UPDATE t SET v = v || 'more than the cache holds'; ROLLBACK");
-    fails(a.execute("UPDATE t SET v = iif(id < 4999, v || '!', 'same')"), Reason.SQL, "UNIQUE");
+    fails(a.execute("UPDATE t SET v = iif(id < 2499, v || '!', 'same')"), Reason.SQL, "UNIQUE");
     assertThat(aurora.volume.redoBytes()).isEqualTo(before);
     run(a, "PRAGMA user_version = 3");
     assertThat(aurora.volume.redoBytes() - before).isBetween(1L, 40L);

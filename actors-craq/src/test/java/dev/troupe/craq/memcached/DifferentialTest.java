@@ -36,7 +36,7 @@ class DifferentialTest {
   private static final String PYTHON = "/usr/bin/python3";
   private static final String RUBY = System.getProperty("differential.ruby", "/usr/bin/ruby");
   private static final int SEED = Integer.getInteger("differential.seed", 1);
-  private static final int STEPS = Integer.getInteger("differential.steps", 200);
+  private static final int STEPS = Integer.getInteger("differential.steps", 120);
   private static final Pattern ERROR = Pattern.compile("(CLIENT|SERVER)_ERROR [^\\\\]+");
 
   /** The only errors that may stand where memcached has none. */

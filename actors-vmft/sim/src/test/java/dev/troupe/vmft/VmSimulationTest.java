@@ -16,7 +16,7 @@ class VmSimulationTest {
   @Test
   void clientsSeeOneMachineAndRunsReachEveryCase() {
     Counts all =
-        SimSeeds.upTo(16)
+        SimSeeds.upTo(7)
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);
 

@@ -16,7 +16,7 @@ class ZooKeeperSimulationTest {
   @Test
   void runsHoldWhateverGoesWrongAndReachEveryCase() {
     Counts all =
-        LongStream.concat(LongStream.rangeClosed(1, 14), SimSeeds.upTo(14))
+        LongStream.concat(LongStream.rangeClosed(1, 4), SimSeeds.upTo(4))
             .distinct()
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);

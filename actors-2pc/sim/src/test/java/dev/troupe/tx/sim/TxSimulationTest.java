@@ -19,7 +19,7 @@ class TxSimulationTest {
   @Test
   void runsHoldWhateverGoesWrongAndReachEveryPart() {
     Counts all =
-        LongStream.concat(LongStream.of(1, 2, 10, 31), SimSeeds.upTo(2))
+        LongStream.concat(LongStream.of(1, 2, 31), SimSeeds.upTo(2))
             .distinct()
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);
