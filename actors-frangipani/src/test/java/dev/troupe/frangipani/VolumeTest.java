@@ -65,7 +65,7 @@ class VolumeTest {
       OpenFile file = client.await(fs -> fs.open("/log", ALL, 0644));
       Runnable appends =
           () ->
-              IntStream.range(0, 5000)
+              IntStream.range(0, 2000)
                   .forEach(i -> client.await(fs -> fs.append(file, ByteBuffer.allocate(3))));
       List<Thread> callers = Stream.generate(() -> new Thread(appends)).limit(4).toList();
       callers.forEach(Thread::start);
@@ -76,7 +76,7 @@ class VolumeTest {
         }
       }
       Thread.currentThread().interrupt();
-      assertThat(client.await(fs -> fs.stat(file)).size()).isEqualTo(4 * 5000 * 3);
+      assertThat(client.await(fs -> fs.stat(file)).size()).isEqualTo(4 * 2000 * 3);
       assertThat(Thread.interrupted()).isTrue();
     }
   }

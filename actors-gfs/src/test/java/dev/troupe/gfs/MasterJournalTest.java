@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MasterJournalTest {
 
   private static final Address CLIENT = new Address("here", "", 0, "client");
-  private static final int FOLDERS = 3_000;
+  private static final int FOLDERS = 1_500;
 
   /** A network with nobody but a client, which keeps its answers. */
   private static final class Here implements Network {

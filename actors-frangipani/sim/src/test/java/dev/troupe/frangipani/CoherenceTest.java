@@ -22,6 +22,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CoherenceTest extends Scene {
+
+  CoherenceTest() {
+    super(oneServer());
+  }
   @Test
   void workOnOwnFilesSendsNoMessageOnceCached() {
     Runnable work =

@@ -17,6 +17,10 @@ class FolderSyncTest extends Scene {
   private final Program writer = start(1);
   private final Program daemon = start(2);
 
+  FolderSyncTest() {
+    super(oneServer());
+  }
+
   @Test
   void aLostAppendFailsNoSyncOfAFolderAndKeepsItsNotice() {
     append("w1", "/f", "old");

@@ -23,6 +23,10 @@ class FrozenMappingTest extends Scene {
   private final List<VfsCall<Void>> recalls = new ArrayList<>();
   private OpenFile file;
 
+  FrozenMappingTest() {
+    super(oneServer());
+  }
+
   @BeforeEach
   void mapAndFreeze() {
     kernel.onRecall = recalls::add;

@@ -24,6 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FsckTest extends Scene {
+
+  FsckTest() {
+    super(oneServer());
+  }
   @BeforeEach
   void makeFiles() {
     on("w1", fs -> fs.mkdir("/d", 0755).thenCompose(made -> fs.mkdir("/d/sub", 0755)));

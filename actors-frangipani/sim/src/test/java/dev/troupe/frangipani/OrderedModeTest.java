@@ -26,6 +26,10 @@ class OrderedModeTest extends Scene {
   private static final String OLD = "o".repeat(70_000);
   private static final String NEW = "n".repeat(70_000);
 
+  OrderedModeTest() {
+    super(oneServer());
+  }
+
   @Test
   void anAppendAndANewFile() {
     crashAtEachWrite(top -> List.of("/f", "/new").forEach(name -> append("w1", top + name, NEW)));

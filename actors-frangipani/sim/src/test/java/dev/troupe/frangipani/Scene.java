@@ -3,6 +3,8 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.layout.Layout;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
@@ -39,8 +41,28 @@ abstract class Scene {
   }
 
   Scene(SimSettings settings, UnaryOperator<WorkstationSettings> tuning) {
-    world = new FrangipaniWorld(1, settings, tuning);
+    this(new FrangipaniWorld(1, settings, tuning));
+  }
+
+  Scene(FrangipaniWorld world) {
+    this.world = world;
     sim = world.sim;
+  }
+
+  /** For a test that harms no server. Without copies and Raft, the world takes far fewer steps. */
+  static FrangipaniWorld oneServer(
+      SimSettings settings, UnaryOperator<WorkstationSettings> tuning) {
+    Config oneCopy =
+        settings
+            .nodeConfig()
+            .withoutPath("troupe.frangipani.journal-plugin")
+            .withoutPath("troupe.frangipani.snapshot-plugin")
+            .withValue("troupe.frangipani.petal.least-copies", ConfigValueFactory.fromAnyRef(1));
+    return new FrangipaniWorld(1, settings.withNodeConfig(oneCopy), tuning, List.of("n1"));
+  }
+
+  static FrangipaniWorld oneServer() {
+    return oneServer(FrangipaniWorld.SETTINGS, usual -> usual);
   }
 
   @AfterEach

@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SparseFileTest extends Scene {
   private static final int BLOCK = Blocks.SIZE;
 
+  SparseFileTest() {
+    super(oneServer());
+  }
+
   private void write(OpenFile file, long at, int count) {
     byte[] ones = new byte[count];
     Arrays.fill(ones, (byte) 1);

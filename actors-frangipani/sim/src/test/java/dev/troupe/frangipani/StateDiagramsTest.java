@@ -69,7 +69,7 @@ class StateDiagramsTest {
     Set<String> drawnForLeases = StateDiagram.arrows(README, "A lease at a workstation");
     Set<String> drawnForLocks = StateDiagram.arrows(README, "A lock at a clerk");
     // Few seeds take the rarest arrows, so those that are known to do so come first.
-    LongStream seeds = LongStream.concat(LongStream.of(48, 42), LongStream.rangeClosed(30, 102));
+    LongStream seeds = LongStream.concat(LongStream.of(33, 1), LongStream.rangeClosed(30, 102));
     for (long seed : seeds.distinct().toArray()) {
       FrangipaniSimulationTest.SIMULATION.run(seed);
       if (ofServer.containsAll(drawnForServer)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SyncTest extends Scene {
   SyncTest() {
-    super(FrangipaniWorld.SETTINGS, SyncTest::withSmallCache);
+    super(oneServer(FrangipaniWorld.SETTINGS, SyncTest::withSmallCache));
   }
 
   private static WorkstationSettings withSmallCache(WorkstationSettings usual) {

@@ -58,6 +58,7 @@ class ChildJvmTest extends TwoWorkstations {
         new ProcessBuilder(
                 java,
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName(),

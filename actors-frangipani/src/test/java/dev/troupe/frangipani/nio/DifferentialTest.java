@@ -64,7 +64,7 @@ class DifferentialTest extends TwoWorkstations {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2})
   void operationsEndAsOnTheLocalDisk(long seed) throws IOException {
     compare(seed, 500);
   }
@@ -73,7 +73,7 @@ class DifferentialTest extends TwoWorkstations {
   @Tag("soak")
   @Timeout(1200)
   void manySeeds() throws IOException {
-    for (long seed = 4; seed < 40; seed++) {
+    for (long seed = 3; seed < 40; seed++) {
       compare(seed, 1000);
     }
   }

@@ -123,11 +123,15 @@ class ProgramsTest extends TwoWorkstations {
         .isEqualTo(tree(local.resolve("classes")));
   }
 
+  /** Two packages, without those below them. The class path has the rest. */
   private static void compile(Path directory) throws IOException {
-    PathUtils.copyDirectory(Path.of("src/main/java"), directory.resolve("src"));
+    Path src = Files.createDirectory(directory.resolve("src"));
+    for (String name : List.of("lock", "petal")) {
+      PathUtils.copyDirectory(SOURCES.resolveSibling(name), src.resolve(name));
+    }
     JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, UTF_8);
-        Stream<Path> all = Files.walk(directory.resolve("src"))) {
+        Stream<Path> all = Files.walk(src, 2)) {
       files.setLocationFromPaths(
           StandardLocation.CLASS_OUTPUT,
           List.of(Files.createDirectory(directory.resolve("classes"))));

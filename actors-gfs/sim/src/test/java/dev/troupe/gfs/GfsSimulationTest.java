@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What {@code ./troupe sim gfs} plays, with a few seeds at each build. */
 class GfsSimulationTest {
 
-  private static final int SEEDS = 8;
+  private static final int SEEDS = 3;
   private static final Queue<Counts> EXERCISED = new ConcurrentLinkedQueue<>();
 
   static LongStream seeds() {

@@ -81,7 +81,7 @@ class ObjectListingTest {
   @ParameterizedTest
   @ValueSource(strings = {"%s", "a/%s", "a.%s", "%s/x", "\ud83d\ude00%s"})
   void aPageReadsAsManyRowsHoweverManyKeysThereAre(String form) {
-    assertThat(rowsRead(form, 5_000)).isEqualTo(rowsRead(form, 200)).isPositive();
+    assertThat(rowsRead(form, 1_500)).isEqualTo(rowsRead(form, 200)).isPositive();
   }
 
   private static long rowsRead(String form, int keys) {

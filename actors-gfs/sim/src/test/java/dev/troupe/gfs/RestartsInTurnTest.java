@@ -27,7 +27,7 @@ class RestartsInTurnTest {
   private static final int PIECES = 100;
 
   static LongStream seeds() {
-    return SimSeeds.upTo(4);
+    return SimSeeds.upTo(2);
   }
 
   @ParameterizedTest

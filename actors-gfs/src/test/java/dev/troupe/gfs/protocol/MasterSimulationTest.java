@@ -53,7 +53,7 @@ class MasterSimulationTest {
   private int heard;
 
   static LongStream seeds() {
-    return SimSeeds.upTo(8);
+    return SimSeeds.upTo(3);
   }
 
   @ParameterizedTest

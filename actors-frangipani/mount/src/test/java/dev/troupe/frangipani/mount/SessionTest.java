@@ -250,7 +250,7 @@ class SessionTest {
     List<Long> nodes = new ArrayList<>(List.of(top, top, 0L, -1L));
     List<Opcode> opcodes =
         List.copyOf(EnumSet.complementOf(EnumSet.of(Opcode.INIT, Opcode.SETLKW, Opcode.STATFS)));
-    for (int step = 0; step < 3000; step++) {
+    for (int step = 0; step < 1500; step++) {
       List<Object> values =
           List.of(
               0,

@@ -19,18 +19,34 @@ final class LoopbackCertificate implements AutoCloseable {
   private static final String TRUST = "javax.net.ssl.trustStore";
   private static final String PASSWORD = "password";
 
+  /** The bytes of the key store, which is made once, since keytool is a JVM of its own. */
+  private static byte[] made;
+
   private final Path store;
 
   LoopbackCertificate(Path folder) throws IOException, InterruptedException {
-    store = folder.resolve("store.p12");
+    store = Files.write(folder.resolve("store.p12"), storeBytes(folder));
+    System.setProperty(TRUST, store.toString());
+    System.setProperty(TRUST + "Password", PASSWORD);
+  }
+
+  private static synchronized byte[] storeBytes(Path folder)
+      throws IOException, InterruptedException {
+    if (made == null) {
+      made = generate(folder.resolve("made.p12"));
+    }
+    return made;
+  }
+
+  private static byte[] generate(Path store) throws IOException, InterruptedException {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     List<String> command =
         new ArrayList<>(List.of(keytool, "-keystore", store.toString(), "-storepass", PASSWORD));
+    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
     command.addAll(List.of("-genkeypair -alias s3 -keyalg EC -dname CN=s3".split(" ")));
     command.addAll(List.of("-ext", "san=ip:127.0.0.1,dns:s3.test,dns:*.s3.test"));
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-    System.setProperty(TRUST, store.toString());
-    System.setProperty(TRUST + "Password", PASSWORD);
+    return Files.readAllBytes(store);
   }
 
   /** The keys of a port's section. */

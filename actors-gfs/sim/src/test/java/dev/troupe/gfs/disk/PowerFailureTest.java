@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
  * then would have left it.
  */
 class PowerFailureTest {
-  private static final int SEEDS = Integer.getInteger("power.seeds", 400);
+  /** The mistakes of {@code mutants.txt} need up to 83 of them. */
+  private static final int SEEDS = Integer.getInteger("power.seeds", 120);
+
   private static final long FIRST_SEED = Long.getLong("power.seed", 1);
   private static final int STEPS = 200;
   private static final int SMALL = 100;

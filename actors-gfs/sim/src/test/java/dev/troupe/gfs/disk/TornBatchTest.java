@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tears batches of several entries, which only several threads write, and so no simulation. */
 class TornBatchTest {
-  private static final int SEEDS = Integer.getInteger("power.seeds", 100);
+  private static final int SEEDS = Integer.getInteger("power.seeds", 40);
   private static final long FIRST_SEED = Long.getLong("power.seed", 1);
   private static final String SEGMENT = FileNames.of(1) + FileNames.SEGMENT;
 

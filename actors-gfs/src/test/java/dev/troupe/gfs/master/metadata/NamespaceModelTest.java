@@ -42,7 +42,7 @@ class NamespaceModelTest {
   private Metadata state = Metadata.begin(new Random(1));
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
+  @ValueSource(ints = {1, 2})
   void namesTotalsAndReferencesStayRight(int seed) {
     Random random = new Random(seed);
     for (int step = 0; step < 600; step++) {

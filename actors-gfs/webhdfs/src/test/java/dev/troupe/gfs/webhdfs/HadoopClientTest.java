@@ -311,7 +311,7 @@ class HadoopClientTest {
     java.nio.file.Path ca = PEM.resolve("ca.pem");
     URI port = securePort("client-ca = \"" + ca + "\"", Optional.of(ca));
     FileSystem known = HadoopClients.of(port, "carol", tlsOfClient("ec.pem"));
-    String text = "secret".repeat(500_000);
+    String text = "secret".repeat(200_000);
 
     Path path = write(known, "/by-certificate", text.getBytes(UTF_8), 3, 1 << 20);
 

@@ -222,9 +222,10 @@ class ProtocolTest {
   @Test
   void behindTlsTooARefusedUploadCanBeFinished() throws IOException {
     WebHdfsServer secure = nodes.open("n1", "", Optional.of(TLS));
+    int length = LARGE / 2; // more than the kernel takes
     try (Wire wire = new Wire(secure, tlsSocket())) {
-      wire.send(Wire.head("PUT /d/f?op=CREATE&data=true", "Content-Length: " + LARGE));
-      assertThat(wire.send("x".repeat(LARGE)).answer().error())
+      wire.send(Wire.head("PUT /d/f?op=CREATE&data=true", "Content-Length: " + length));
+      assertThat(wire.send("x".repeat(length)).answer().error())
           .isEqualTo("403 FileAlreadyExistsException");
       assertThat(secure.connections()).as("it counts until the client has left").isOne();
     }

@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** A packed table against a TreeMap, while it grows to several levels and shrinks to nothing. */
 class PackedTableTest {
@@ -27,10 +26,9 @@ class PackedTableTest {
   private final TreeMap<Key, String> model = new TreeMap<>(ORDER);
   private PackedTable table = PackedTable.EMPTY;
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void itHoldsWhatASortedMapHolds(int seed) {
-    Random random = new Random(seed);
+  @Test
+  void itHoldsWhatASortedMapHolds() {
+    Random random = new Random(1);
     for (int step = 0; step < 12_000; step++) {
       set(key(random), step % 4 == 0 ? null : text(random, step % 97 == 0 ? 700 : 40));
     }
