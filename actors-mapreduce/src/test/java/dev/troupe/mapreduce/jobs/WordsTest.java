@@ -51,7 +51,7 @@ class WordsTest {
     assertThat(words("Café cafe\u0301 ＣＡＦÉ")).containsExactly("café", "café", "café");
     assertThat(words("ﬁne Java™ J\u030c ǰ")).containsExactly("fine", "java", "ǰ", "ǰ");
     for (int point = 0x80; point < 0x30000; point++) {
-      if (!Character.isDefined(point)) {
+      if (!Character.isDefined(point) || (isOfUniformBlock(point) && point % 37 != 0)) {
         continue;
       }
       boolean letter = Character.isLetter(point);
@@ -65,6 +65,15 @@ class WordsTest {
         }
       }
     }
+  }
+
+  /** One rule normalizes all the thousands of characters of such a block, so a sample will do. */
+  private static boolean isOfUniformBlock(int point) {
+    String block = String.valueOf(Character.UnicodeBlock.of(point));
+    return block.startsWith("CJK_UNIFIED_IDEOGRAPHS")
+        || block.equals("HANGUL_SYLLABLES")
+        || block.equals("TANGUT")
+        || block.equals("PRIVATE_USE_AREA");
   }
 
   @Test

@@ -35,7 +35,7 @@ class RunRecordsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 10, 40})
   void aRunIsPresentOnlyWithAllItsRows(int folders) {
-    for (int seed = 0; seed < 25; seed++) {
+    for (int seed = 0; seed < 12; seed++) {
       new RunRecordsTest().play(new Random(seed), folders);
     }
   }

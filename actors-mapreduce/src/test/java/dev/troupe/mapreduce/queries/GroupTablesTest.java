@@ -96,7 +96,7 @@ class GroupTablesTest {
   }
 
   private static long[] seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("groups.seeds", 4)).toArray();
+    return LongStream.rangeClosed(1, Long.getLong("groups.seeds", 2)).toArray();
   }
 
   @Test

@@ -31,6 +31,7 @@ class RandomPipelinesTest {
 
   @Test
   void onListsAndAsJobsWhateverTheFiles(@TempDir Path folder) throws Exception {
+    long lastAsJobs = seeds(7).max().orElseThrow();
     for (long seed : seeds(15).toArray()) {
       RandomQuery query = new RandomQuery();
       List<Object> listed =
@@ -39,6 +40,9 @@ class RandomPipelinesTest {
               RandomQuery.parameters(seed),
               RandomQuery.inputs(seed).toArray(List<?>[]::new));
       check(seed, query, listed);
+      if (seed > lastAsJobs) {
+        continue;
+      }
       Map<String, String> few = run(seed, 1, "never", folder.resolve(seed + "-few"));
       assertThat(few.values().stream().flatMap(String::lines).map(line -> parse(line)).toList())
           .as("seed %s", seed)

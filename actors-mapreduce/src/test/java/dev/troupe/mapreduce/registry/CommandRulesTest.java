@@ -37,14 +37,14 @@ class CommandRulesTest {
   }
 
   private boolean open(String id, long now) {
-    return open(id, SPEC, now);
+    return open(state, id, SPEC, now);
   }
 
-  private boolean open(String id, JobSpec spec, long now) {
+  private boolean open(RegistryState judged, String id, JobSpec spec, long now) {
     DriverCall call =
         new DriverCall(DriverCall.Kind.HEARTBEAT, 0, 0, Optional.of(spec), Optional.empty(), "");
     FromDriver from = new FromDriver(null, 1, id, ChainDriver.COMMAND, call);
-    CommandRules.open(state, from, Optional.empty(), now).forEach(this::journal);
+    CommandRules.open(judged, from, Optional.empty(), now).forEach(this::journal);
     return state.isOfCommand(id);
   }
 
@@ -137,7 +137,11 @@ class CommandRulesTest {
   void theNumberOfEntriesIsBounded() {
     JobSpec small = CommandRules.describe("Convert", List.of("/in/a.csv"), "/table");
     int listed = 1;
-    while (listed < 2_000 && open("c-%016x".formatted(listed), small, 0)) {
+    // The rule adds up all entries for each new one, so the first are judged without the others.
+    for (; listed < 990; listed++) {
+      assertThat(open(new RegistryState(2), "c-%016x".formatted(listed), small, 0)).isTrue();
+    }
+    while (listed < 2_000 && open(state, "c-%016x".formatted(listed), small, 0)) {
       listed++;
     }
     assertThat(listed).isBetween(1_000, 1_024);

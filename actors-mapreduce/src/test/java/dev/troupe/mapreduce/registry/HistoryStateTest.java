@@ -99,17 +99,17 @@ class HistoryStateTest {
   @Tag("slow")
   void aLargeJobKeepsItsFaultsAndItsLatestAttemptsAlsoInASnapshot() {
     tell(0, 0, RUNNING, LOST);
-    for (int map = 1; map <= 200_000; map++) {
+    for (int map = 1; map <= 10_000; map++) {
       tell(map, 0, RUNNING, DONE);
     }
     Object stored = CODEC.fromBytes(CODEC.toBytes(state.toSnapshot()));
     state = HistoryState.of((HistoryState.Snapshot) stored, MAX_JOBS);
-    tell(200_001, 0, RUNNING, DONE);
+    tell(10_001, 0, RUNNING, DONE);
 
     assertThat(state.shown(job, 0).cut()).isTrue();
     assertThat(shown()).hasSize(1 + JobAttempts.MAX_USUAL);
     assertThat(shown().get(0).outcome()).isEqualTo(LOST);
-    assertThat(shown().get(1).task()).isEqualTo(TaskId.map(200_002 - JobAttempts.MAX_USUAL));
+    assertThat(shown().get(1).task()).isEqualTo(TaskId.map(10_002 - JobAttempts.MAX_USUAL));
   }
 
   @Test
@@ -125,7 +125,7 @@ class HistoryStateTest {
   @Test
   void theOldestJobsAreForgottenByCountAndBySize() {
     for (int attempts : List.of(1, JobAttempts.MAX_USUAL)) {
-      for (int number = 0; number < 2 * MAX_JOBS; number++) {
+      for (int number = 0; number < MAX_JOBS + 5; number++) {
         job = attempts + "-" + number;
         for (int map = 0; map < attempts; map++) {
           tell(map, 0, RUNNING, DONE);

@@ -49,6 +49,8 @@ class GfsJobFilesTest {
                 "ulimit -f 256 && exec \"$@\"",
                 "sh",
                 java.toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 getClass().getName(),

@@ -93,12 +93,17 @@ class StreamingJobTest {
   @Test
   void aCombinerShrinksTheOutputAlsoWhenItRunsSeveralTimes() throws Exception {
     String text =
-        IntStream.range(0, 250_000).mapToObj(i -> "w" + i + " a\n").collect(Collectors.joining());
-    List<String> plain = run(text, MAPPER, WORDS, REDUCER, SUM);
+        IntStream.range(0, 210_000).mapToObj(i -> "w" + i + " a\n").collect(Collectors.joining());
+    List<String> plain =
+        List.of(
+            IntStream.range(0, 210_000)
+                .mapToObj(i -> "w" + i + "\t1\n")
+                .sorted()
+                .collect(Collectors.joining("", "a\t210000\n", "")));
     assertThat(run(text, MAPPER, WORDS, COMBINER, SUM, REDUCER, SUM).equals(plain)).isTrue();
     assertThat(counters)
-        .containsEntry(Counters.COMBINE_INPUT_RECORDS, 500_000L)
-        .containsEntry(Counters.COMBINE_OUTPUT_RECORDS, 250_002L);
+        .containsEntry(Counters.COMBINE_INPUT_RECORDS, 420_000L)
+        .containsEntry(Counters.COMBINE_OUTPUT_RECORDS, 210_002L);
   }
 
   @Test

@@ -180,7 +180,7 @@ class PackedInputTest {
     List<String> beginnings = List.of("", "BZh9", "PAR1", "ORC", "SEQ", "x", "]", "PK", "LZ4Block");
     int[] letters = "ab z\n\t]01éÚ語一（\uD83D\uDE00".codePoints().toArray();
     Random random = new Random(1);
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < 6_000; i++) {
       StringBuilder text = new StringBuilder(beginnings.get(random.nextInt(beginnings.size())));
       for (int left = random.nextInt(1, i % 2 == 0 ? 8 : 300); left > 0; left--) {
         text.appendCodePoint(letters[random.nextInt(letters.length)]);

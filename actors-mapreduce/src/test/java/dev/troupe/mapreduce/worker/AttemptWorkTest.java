@@ -45,7 +45,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,14 +66,19 @@ class AttemptWorkTest {
     new Random(1).nextBytes(OUTPUT);
   }
 
-  private final ByteArrayOutputStream saved = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream saved = new ByteArrayOutputStream(OUTPUT.length);
   private final AtomicInteger runs = new AtomicInteger();
   private volatile Runnable afterPiece = () -> {};
   private final AttemptId id = new AttemptId("job", TaskId.map(0), 0);
-  private final ActorTestKit kit = ActorTestKit.create();
+  private static ActorTestKit kit;
 
-  @AfterEach
-  void stop() {
+  @BeforeAll
+  static void start() {
+    kit = ActorTestKit.create();
+  }
+
+  @AfterAll
+  static void stop() {
     kit.shutdownTestKit();
   }
 

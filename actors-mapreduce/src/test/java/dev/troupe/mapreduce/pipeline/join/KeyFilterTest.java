@@ -16,9 +16,9 @@ class KeyFilterTest {
     return new SplittableRandom(seed).ints(count);
   }
 
-  private static List<byte[]> pieces(int keys) {
+  private static List<byte[]> pieces(IntStream hashes) {
     KeyFilter filter = new KeyFilter();
-    hashes(1, keys).forEach(filter::add);
+    hashes.forEach(filter::add);
     List<byte[]> pieces = new ArrayList<>();
     filter.write(1_025, pieces::add);
     return pieces;
@@ -27,7 +27,7 @@ class KeyFilterTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 1_000, 300_000})
   void itHasItsKeysFewOthersAndASizeThatFollowsThem(int keys) {
-    List<byte[]> pieces = pieces(keys);
+    List<byte[]> pieces = pieces(hashes(1, keys));
     KeyFilter filter = KeyFilter.read(pieces::forEach).orElseThrow();
 
     assertThat(hashes(1, keys).allMatch(filter::mayHave)).isTrue();
@@ -35,8 +35,9 @@ class KeyFilterTest {
     assertThat(pieces.stream().mapToInt(piece -> piece.length).sum()).isLessThan(16 + 3 * keys);
   }
 
+  /** Hashes in their order spare the misses of the processor's cache. */
   @Test
   void tooManyKeysGiveNoFilter() {
-    assertThat(KeyFilter.read(pieces(30_000_000)::forEach)).isEmpty();
+    assertThat(KeyFilter.read(pieces(IntStream.range(0, 30_000_000))::forEach)).isEmpty();
   }
 }

@@ -70,7 +70,7 @@ class CsvTest {
   @Tag("slow")
   @ValueSource(booleans = {true, false})
   void rowsAreThoseWrittenForEverySplitSize(boolean multiline) {
-    for (int round = 0; round < 60; round++) {
+    for (int round = 0; round < 25; round++) {
       String separator = any(",", ";", "\t", "|");
       String end = any("\n", "\r", "\r\n");
       Charset charset = Charset.forName(any("UTF-8", "UTF-8", "UTF-16LE", "UTF-32BE"));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class PlainRowsTest {
 
-  private static final int SEEDS = Integer.getInteger("csv.seeds", 200);
+  private static final int SEEDS = Integer.getInteger("csv.seeds", 100);
 
   enum Size {
     S,

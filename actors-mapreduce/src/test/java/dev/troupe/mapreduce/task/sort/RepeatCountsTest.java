@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counting equal pairs changes nothing that a combiner or a reducer can see. */
 class RepeatCountsTest {
@@ -83,7 +84,7 @@ class RepeatCountsTest {
    */
   @ParameterizedTest
   @Tag("slow")
-  @MethodSource("seeds")
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
   void theRunHasEachKeyOnceAndInThePartitionOfItsHash(int seed) throws IOException {
     Random random = new Random(seed);
     int bufferBytes = List.of(30_000, 150_000, 8 << 20).get(seed % 3);
@@ -91,7 +92,7 @@ class RepeatCountsTest {
         new PairSorter(
             new SortSettings(folder, 3, bufferBytes, 8, false, read -> {}),
             seed % 2 == 0 ? COPIES : JOINS);
-    Map<String, Integer> expected = new TreeMap<>();
+    Map<String, Integer> expected = new HashMap<>();
     for (int i = 0; i < 60_000; i++) {
       String key = Integer.toString(random.nextInt(1 << random.nextInt(1, 15)));
       sorter.add(sink(key), sink("1"));
@@ -100,7 +101,7 @@ class RepeatCountsTest {
     }
 
     assertThat(keysWithCounts(sorter.finish(folder.resolve("run"))))
-        .containsExactlyElementsOf(expected.entrySet());
+        .isEqualTo(List.copyOf(new TreeMap<>(expected).entrySet()));
   }
 
   /** Without a merge, which would join a key that the run has twice. */

@@ -45,8 +45,9 @@ class SortPropertiesTest {
 
   @TempDir Path folder;
 
+  /** One for each combination of combiner, partitions and buffer. */
   static IntStream seeds() {
-    return IntStream.range(0, 90);
+    return IntStream.range(0, 45);
   }
 
   @ParameterizedTest

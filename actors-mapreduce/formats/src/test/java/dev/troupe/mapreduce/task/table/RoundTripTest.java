@@ -85,7 +85,8 @@ class RoundTripTest {
 
   @Test
   void aTableComesBackFromCsvAndJson() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    int seeds = Integer.getInteger("tables.seeds", 40);
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = random(seed);
       List<Column> columns = fields(random, 2);
       List<Object[]> rows =

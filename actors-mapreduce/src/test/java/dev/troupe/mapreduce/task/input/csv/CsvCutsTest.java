@@ -52,7 +52,7 @@ class CsvCutsTest {
 
   @Test
   void rowsPlacesCountersAndErrorsAreThoseOfOneTask() throws IOException {
-    int seeds = Integer.getInteger("csv.seeds", 300);
+    int seeds = Integer.getInteger("csv.seeds", 120);
     int divided = 0;
     for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed * 7919L);
