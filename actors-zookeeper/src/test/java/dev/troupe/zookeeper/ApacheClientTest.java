@@ -259,21 +259,27 @@ class ApacheClientTest {
 
   @Test
   @Tag("slow")
-  void aHundredThousandChildrenAreListedAndMoreForAClientThatTakesThem() throws Exception {
-    create("/wide");
-    for (int batch = 0; batch < 20; batch++) {
-      List<Op> creates = new ArrayList<>();
-      for (int i = 0; i < 5_000; i++) {
-        creates.add(Op.create("/wide/" + (batch * 5_000 + i), null, OPEN_ACL_UNSAFE, PERSISTENT));
+  void aHundredThousandChildrenAreListedAndMoreForAClientThatTakesThem(@TempDir Path elsewhere)
+      throws Exception {
+    try (TestEnsemble alone = new TestEnsemble(elsewhere, 1, "")) {
+      ZooKeeper client = alone.client(0);
+      client.create("/wide", null, OPEN_ACL_UNSAFE, PERSISTENT);
+      for (int batch = 0; batch < 20; batch++) {
+        List<Op> creates = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+          creates.add(Op.create("/wide/" + (batch * 5_000 + i), null, OPEN_ACL_UNSAFE, PERSISTENT));
+        }
+        client.multi(creates);
       }
-      one.multi(creates);
+      assertThat(client.getChildren("/wide", false)).hasSize(100_000);
+
+      String longPath = "/wide/" + "long".repeat(50_000);
+      client.create(longPath, bytes(longPath), OPEN_ACL_UNSAFE, PERSISTENT);
+      try (ZooKeeperClient roomy = ZooKeeperClient.open(ClientSettings.of(alone.address(0)))) {
+        assertThat(roomy.getChildren("/wide").toCompletableFuture().join()).hasSize(100_001);
+      }
+      assertThat(client.getAllChildrenNumber("/wide")).isEqualTo(100_001);
     }
-    assertThat(one.getChildren("/wide", false)).hasSize(100_000);
-    create("/wide/" + "long".repeat(50_000));
-    try (ZooKeeperClient roomy = ZooKeeperClient.open(ClientSettings.of(ensemble.address(0)))) {
-      assertThat(roomy.getChildren("/wide").toCompletableFuture().join()).hasSize(100_001);
-    }
-    assertThat(one.getAllChildrenNumber("/wide")).isEqualTo(100_001);
   }
 
   @Test

@@ -294,8 +294,8 @@ class NamedCasesTest extends OneChain {
 
   @Test
   void aFourthNodeTakesItsShareOfChainsHeadsAndTailsAndIsDrainedAgain() {
-    start("troupe.craq.chains = 64");
-    Cancellable counting = count();
+    start("troupe.craq { chains = 64, copies-at-once = 8 }");
+    Cancellable counting = count(Duration.ofMillis(10));
 
     String fourth = world.addServer();
     CraqStatus status = world.awaitSettled();

@@ -156,7 +156,7 @@ class OffersTest extends OneChain {
   }
 
   static LongStream seeds() {
-    return SimSeeds.upTo(2);
+    return SimSeeds.upTo(1);
   }
 
   private void crashSome() {

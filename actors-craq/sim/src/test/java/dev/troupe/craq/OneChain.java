@@ -50,8 +50,12 @@ abstract class OneChain {
   }
 
   Cancellable count() {
+    return count(Duration.ofMillis(1));
+  }
+
+  Cancellable count(Duration interval) {
     return sim.every(
-        Duration.ofMillis(1),
+        interval,
         () -> {
           if (begun - counted.size() < 8) {
             begun++;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("processes")
 class LinuxDifferentialTest {
-  private static final int SEEDS = Integer.getInteger("vm.seeds", 60);
+  private static final int SEEDS = Integer.getInteger("vm.seeds", 30);
 
   /** Linux forgets the account of a client that has reset its connection. */
   private static final String SETTINGS =

@@ -1,9 +1,11 @@
 package dev.troupe.vmft.wasm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.troupe.vmft.machine.Step;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -11,6 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import run.endive.runtime.HostFunction;
+import run.endive.runtime.ImportValues;
 import run.endive.runtime.Instance;
 import run.endive.wasm.Parser;
 
@@ -134,9 +138,20 @@ class OptimizerTest {
   }
 
   private static void assertAsInterpreted(String fields) {
-    Instance interpreted = Instance.builder(Parser.parse(Texts.module(HASH + fields))).build();
     byte[] guest =
         Texts.guest(HASH + fields + "(func (export \"_start\") (call $proc_exit (call $result)))");
+    ImportValues.Builder imports = ImportValues.builder();
+    for (SystemCall call : SystemCall.values()) {
+      String name = call.toString().toLowerCase(Locale.ROOT);
+      imports.addFunction(
+          new HostFunction(
+              "wasi_snapshot_preview1", name, call.type(), (self, arguments) -> fail(name)));
+    }
+    Instance interpreted =
+        Instance.builder(Parser.parse(guest))
+            .withImportValues(imports.build())
+            .withStart(false)
+            .build();
     assertEquals(
         new Step.Exited((int) interpreted.export("result").apply()[0]),
         new Driven(Texts.loader().load(guest)).runAlone());

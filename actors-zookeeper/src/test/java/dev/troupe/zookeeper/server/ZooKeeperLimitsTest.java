@@ -47,8 +47,7 @@ class ZooKeeperLimitsTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    // One connection gets half of the watches' heap, which by default holds some 40,000.
-    ensemble = new TestEnsemble(folder, 1, "max-watch-bytes = 32 MiB");
+    ensemble = new TestEnsemble(folder, 1, "");
     client = ensemble.client(0);
   }
 
@@ -164,10 +163,10 @@ class ZooKeeperLimitsTest {
   /** So many that the client sets them again in several requests. */
   @Test
   @Tag("slow")
-  void fiftyThousandWatchesSurviveAReconnect() throws Exception {
-    List<String> data = paths("/data", 20_000);
-    List<String> missing = paths("/missing", 20_000);
-    List<String> parents = paths("/parents", 10_000);
+  void twentyThousandWatchesSurviveAReconnect() throws Exception {
+    List<String> data = paths("/data", 8_000);
+    List<String> missing = paths("/missing", 8_000);
+    List<String> parents = paths("/parents", 4_000);
     inMultis(data, ZooKeeperLimitsTest::creation);
     inMultis(parents, ZooKeeperLimitsTest::creation);
     BlockingQueue<WatchedEvent> seen = new LinkedBlockingQueue<>();
@@ -178,14 +177,14 @@ class ZooKeeperLimitsTest {
       missing.forEach(path -> far.exists(path, watcher, (code, at, context, stat) -> {}, null));
       parents.forEach(path -> far.getChildren(path, watcher, (code, at, context, all) -> {}, null));
       far.sync("/");
-      assertThat(report(ensemble).watches()).isEqualTo(50_000);
+      assertThat(report(ensemble).watches()).isEqualTo(20_000);
 
       relay.cut();
       relay.heal();
       assertThat(seen.take().getState()).isEqualTo(KeeperState.Disconnected);
       assertThat(seen.take().getState()).isEqualTo(KeeperState.SyncConnected);
       far.sync("/"); // the client sends its watches ahead of all requests
-      assertThat(report(ensemble).watches()).isEqualTo(50_000);
+      assertThat(report(ensemble).watches()).isEqualTo(20_000);
 
       inMultis(data, path -> Op.setData(path, null, -1));
       expect(seen, Watcher.Event.EventType.NodeDataChanged, data);

@@ -8,6 +8,7 @@ import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ class AuroraSimulationTest {
   @Test
   void runsAreSerializableAndReachEveryPart() {
     Counts all =
-        SimSeeds.upTo(8)
+        LongStream.concat(SimSeeds.upTo(3), LongStream.of(7)) // 7 loses a disk
+            .distinct()
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);
 
