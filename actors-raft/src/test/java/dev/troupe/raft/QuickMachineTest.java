@@ -194,9 +194,12 @@ class QuickMachineTest {
 
     @Override
     public byte[] apply(long index, long timeMillis, byte[] command) {
-      long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(55);
-      while (Arrays.equals(command, AppendMachine.bytes(LONG)) && System.nanoTime() - end < 0) {
-        Thread.onSpinWait();
+      if (Arrays.equals(command, AppendMachine.bytes(LONG))) {
+        try {
+          Thread.sleep(55);
+        } catch (InterruptedException e) {
+          throw new IllegalStateException(e);
+        }
       }
       applyThreads.add(Thread.currentThread().getName());
       return machine.apply(index, timeMillis, command);

@@ -195,14 +195,14 @@ class RaftOverArteryTest {
     startSystem("n3"); // it can be sent messages
     start("n1");
     start("n2");
-    long until = System.nanoTime() + Duration.ofSeconds(2).toNanos();
-    while (System.nanoTime() < until) {
+    for (int i = 0; i < 20; i++) { // two seconds of traffic
       call("n1", Call.Kind.WRITE, "a=1");
+      Thread.sleep(100);
     }
     startGroup("n3");
-    until = System.nanoTime() + Duration.ofSeconds(3).toNanos();
-    while (System.nanoTime() < until) {
+    for (int i = 0; i < 30; i++) {
       assertThat(call("n3", Call.Kind.WRITE, "b=1")).contains("1");
+      Thread.sleep(100);
     }
   }
 

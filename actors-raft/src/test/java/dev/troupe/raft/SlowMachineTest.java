@@ -101,9 +101,9 @@ class SlowMachineTest {
     gates.put(slow, new CountDownLatch(1));
 
     writeMuch(leader);
-    long until = System.nanoTime() + Duration.ofSeconds(5).toNanos(); // elections are due by then
-    while (System.nanoTime() < until) {
+    for (int i = 0; i < 25; i++) { // five seconds: elections are due by then
       write(leader, "k=1").outcome.get(30, TimeUnit.SECONDS);
+      Thread.sleep(200);
     }
     RaftStatus behind = status(slow);
     assertThat(behind.disk().logBytes()).isBetween(BOUND, BOUND + 4 * WINDOW);

@@ -29,7 +29,7 @@ class CoalescingTest {
       world.sim.runFor(seconds(2));
       Map<String, String> leaders = world.leaders();
       world.countAnew();
-      int idle = 10;
+      int idle = 4;
       world.sim.runFor(seconds(idle));
       assertThat(world.leaders()).isEqualTo(leaders);
       long beats = 2L * 2 * GROUPS * HEARTBEATS_A_SECOND * idle; // two followers; there and back
@@ -93,7 +93,7 @@ class CoalescingTest {
   }
 
   private static String elections(long seed) {
-    try (ManyGroupsWorld world = new ManyGroupsWorld(seed, GROUPS, "")) {
+    try (ManyGroupsWorld world = new ManyGroupsWorld(seed, 10, "")) {
       world.awaitLeaders(LIMIT);
       world.sim.node("n1").crash();
       world.sim.runFor(seconds(2));

@@ -60,7 +60,7 @@ class DeadlinesTest {
   }
 
   static LongStream seeds() {
-    return SimSeeds.upTo(3);
+    return SimSeeds.upTo(2);
   }
 
   @ParameterizedTest

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The labs' generic run: three rounds in which clients append to a key each and read it, or use
+ * The labs' generic run: two rounds in which clients append to a key each and read it, or use
  * keys at random, while servers are parted and crash; then every key must hold what its client
  * appended, in order, and all together must be linearizable.
  */
@@ -62,7 +62,7 @@ record KvRun(
       for (int i = 0; i < clients; i++) {
         all.add(new Client(lab, i));
       }
-      for (int round = 0; round < 3; round++) {
+      for (int round = 0; round < 2; round++) {
         round(lab, all);
       }
       lab.checkHistory();

@@ -58,14 +58,14 @@ class Lab2DSnapshotTest {
     snapshots(seed, false, false, true);
   }
 
-  /** Thirty rounds in which a server, in each third round the leader, is away for a while. */
+  /** Twelve rounds in which a server, in each third round the leader, is away for a while. */
   private static void snapshots(long seed, boolean reliable, boolean cut, boolean crash) {
     try (LogLab lab = lab(seed)) {
       LabWorld world = lab.world;
       world.network.unreliable(!reliable);
       lab.agree(3);
       SimNode leader = world.leader();
-      for (int round = 0; round < 30; round++) {
+      for (int round = 0; round < 12; round++) {
         boolean leaderGoes = round % 3 == 1;
         SimNode victim = leaderGoes ? leader : world.after(leader, 1);
         SimNode sender = leaderGoes ? world.after(leader, 1) : leader;

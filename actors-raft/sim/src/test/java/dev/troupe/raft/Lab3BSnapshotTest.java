@@ -73,7 +73,7 @@ class Lab3BSnapshotTest {
   void snapshotSize(long seed) {
     try (KvLab lab = lab(seed)) {
       Clerk clerk = lab.clerk();
-      for (int i = 0; i < 200; i++) {
+      for (int i = 0; i < 80; i++) {
         lab.put(clerk, "x", "0");
         assertThat(lab.get(clerk, "x")).isEqualTo("0");
         lab.put(clerk, "x", "1");

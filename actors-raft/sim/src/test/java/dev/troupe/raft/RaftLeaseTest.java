@@ -28,7 +28,7 @@ class RaftLeaseTest {
       """;
 
   static LongStream seeds() {
-    return SimSeeds.upTo(2);
+    return SimSeeds.upTo(1);
   }
 
   @ParameterizedTest

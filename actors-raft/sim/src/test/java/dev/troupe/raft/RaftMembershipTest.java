@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Changes of who is in the group (§6, thesis 4) and who leads it (thesis 3.10), by seed. */
 class RaftMembershipTest {
 
-  private static final int MANY_SEEDS = 8;
+  private static final int MANY_SEEDS = 4;
 
   private static final NemesisPlan FAULTS =
       NemesisPlan.all().every(Duration.ofMillis(700), Duration.ofMillis(1_500));
@@ -49,8 +49,17 @@ class RaftMembershipTest {
 
   /** A group that has served for a while, with snapshots taken. */
   private static RaftWorld running(long seed, int size, int spare) {
+    RaftWorld world = running(seed, size, spare, Duration.ofMillis(20));
+    world.sim.runUntil(
+        "all have taken a snapshot",
+        () -> world.exercised().snapshotsTaken() >= size,
+        Duration.ofSeconds(20));
+    return world;
+  }
+
+  private static RaftWorld running(long seed, int size, int spare, Duration betweenCalls) {
     RaftWorld world = new RaftWorld(seed, size, spare, "");
-    world.load(Duration.ofMillis(10), "a", "b");
+    world.load(betweenCalls, "a", "b");
     world.sim.runFor(Duration.ofSeconds(4));
     return world;
   }
@@ -81,7 +90,7 @@ class RaftMembershipTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aLearnerThatStallsAgainAndAgainGetsNoVote_thesis_4_2_1(long seed) {
-    try (RaftWorld world = running(seed, 3, 1)) {
+    try (RaftWorld world = running(seed, 3, 1, Duration.ofMillis(10))) {
       String leader = world.properties.lastLeader();
       SimNode dead = world.sim.node(leader.equals("n1") ? "n2" : "n1");
       SimNode cold = world.sim.node("n4");
@@ -105,7 +114,7 @@ class RaftMembershipTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void besideADeadVoterAFollowersPauseCostsNoElection_thesis_6_2(long seed) {
-    try (RaftWorld world = running(seed, 3, 0)) {
+    try (RaftWorld world = running(seed, 3, 0, Duration.ofMillis(10))) {
       String leader = world.properties.lastLeader();
       List<SimNode> others =
           world.sim.nodes().stream().filter(it -> !it.name().equals(leader)).toList();

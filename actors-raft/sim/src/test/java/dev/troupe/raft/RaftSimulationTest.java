@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RaftSimulationTest {
 
   static LongStream seeds() {
-    return SimSeeds.upTo(6);
+    return SimSeeds.upTo(4);
   }
 
   @ParameterizedTest

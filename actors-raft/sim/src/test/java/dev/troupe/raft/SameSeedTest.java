@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SameSeedTest {
 
   private static final long SEED = 7;
+  private static final RunSettings SETTINGS =
+      new RunSettings(3, 3, 60, Duration.ofSeconds(6), Duration.ofSeconds(3));
 
   /** Prints what stands for a run. */
   static final class Player {
@@ -31,9 +33,11 @@ class SameSeedTest {
   private static String digest(long seed) throws NoSuchAlgorithmException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
     RunReport report =
-        new RaftSimulation(RunSettings.STANDARD.withMembers(3), "")
+        new RaftSimulation(SETTINGS, "")
             .tracedTo(line -> digest.update(line.getBytes(UTF_8)))
             .run(seed);
+    assertThat(report.exercised().crashes()).as("crashes").isPositive();
+    assertThat(report.exercised().snapshotsTaken()).as("snapshots taken").isPositive();
     return HexFormat.of().formatHex(digest.digest()) + " " + report;
   }
 

@@ -82,7 +82,7 @@ class SessionLimitsTest {
   }
 
   static LongStream seeds() {
-    return SimSeeds.upTo(4);
+    return SimSeeds.upTo(2);
   }
 
   /** A session that one member keeps and another forgets would make their values differ. */

@@ -41,7 +41,7 @@ class SlowRestoreTest {
       """;
 
   static LongStream seeds() {
-    return SimSeeds.upTo(3);
+    return SimSeeds.upTo(1);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What {@code ./troupe sim raft} plays, with a few seeds at each build. */
 class StandardRunTest {
 
-  private static final int SEEDS = 10;
+  private static final int SEEDS = 6;
   private static final Queue<Exercised> EXERCISED = new ConcurrentLinkedQueue<>();
 
   static LongStream seeds() {

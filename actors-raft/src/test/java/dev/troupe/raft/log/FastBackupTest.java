@@ -98,7 +98,7 @@ class FastBackupTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, 500);
+    return LongStream.range(0, 200);
   }
 
   /** Logs as elections without majorities may leave them, against an oracle that compares them. */

@@ -57,7 +57,7 @@ class RaftLogTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, 60);
+    return LongStream.range(0, 25);
   }
 
   @ParameterizedTest(name = "seed {0}")

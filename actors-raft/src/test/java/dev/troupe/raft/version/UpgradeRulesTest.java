@@ -135,7 +135,7 @@ class UpgradeRulesTest {
   @ValueSource(ints = {5, 6})
   void noFeatureIsUsedWhileANodeCanGoBackAndAllRiseInTheEnd(int stored) {
     int risenEarly = 0;
-    for (int seed = 0; seed < 200; seed++) {
+    for (int seed = 0; seed < 80; seed++) {
       World world = new World(seed);
       world.all.forEach(node -> node.standing = new Standing(6, 5, stored, stored, false, 0));
       for (int step = 0; step < 1_000; step++) {

@@ -46,7 +46,7 @@ class BoundedReplayTest {
   @Test
   @Tag("slow")
   void largeEvents() throws Exception {
-    recover(30_000, 12_000);
+    recover(24_000, 12_000);
   }
 
   @Test

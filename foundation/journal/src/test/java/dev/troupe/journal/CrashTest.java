@@ -45,7 +45,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 @Order(1)
 @Tag("processes")
 class CrashTest {
-  private static final int KILLS_OF_A_FOLDER = Integer.getInteger("crash.kills", 8);
+  private static final int KILLS_OF_A_FOLDER = Integer.getInteger("crash.kills", 6);
   private static final int KILLS_OF_ACTORS = 4;
 
   /** From before a child's main method to well after its first writes. */

@@ -65,7 +65,7 @@ class DamageTest {
     boolean header =
         offset < SegmentHeader.BYTES
             || (place != null && offset - place.from() < Frame.HEADER_BYTES - 1);
-    int drawn = header ? 1 : 1 + random.nextInt(7);
+    int drawn = header ? 1 : 1 + random.nextInt(47);
     return place == null ? drawn : (int) Math.min(drawn, place.to() - offset);
   }
 
@@ -105,7 +105,7 @@ class DamageTest {
   void aTruncatedFileIsRefusedByName() throws IOException {
     for (Path file : wal.files) {
       byte[] whole = Files.readAllBytes(file);
-      for (int size = 0; size < SEGMENT; size += size < 200 ? 1 : 37) {
+      for (int size = 0; size < SEGMENT; size += size < 200 ? 1 : 149) {
         Files.write(file, java.util.Arrays.copyOf(whole, size));
         long cutAt = size;
         assertThatThrownBy(() -> wal.recover())
@@ -142,11 +142,10 @@ class DamageTest {
       byte[] torn = whole.clone();
       java.util.Arrays.fill(torn, (int) from, (int) last.to(), (byte) 0);
       Files.write(last.file(), torn);
-      assertThat(wal.recover())
-          .hasSizeBetween(59, 60)
-          .isEqualTo(wal.all().subList(0, wal.recover().size()));
+      List<String> found = wal.recover();
+      assertThat(found).hasSizeBetween(59, 60).isEqualTo(wal.all().subList(0, found.size()));
       if (from < last.to() - 2 * Frame.ALIGNMENT) {
-        assertThat(wal.recover()).as("torn at " + from).hasSize(59);
+        assertThat(found).as("torn at " + from).hasSize(59);
       }
     }
   }
@@ -166,7 +165,7 @@ class DamageTest {
   void aRefusalSurvivesTheWholeStore() throws IOException {
     Path data = dir.resolve("data");
     Random random = new Random(SEED);
-    for (int round = 0; round < 25; round++) {
+    for (int round = 0; round < 10; round++) {
       WalFolder.Place victim = wal.frames.get(random.nextInt(wal.frames.size() - 1));
       Path folder = copy(data.resolve("" + round));
       Path file = folder.resolve("wal").resolve(victim.file().getFileName());

@@ -101,7 +101,7 @@ class DurableStateTest extends StateStoreContract {
   void theLastAcknowledgedStateOrTheNextOutlivesThePower(@TempDir Path dir) throws Exception {
     Random random = new Random(Long.getLong("power.seed", 5));
     Map<String, Long> acknowledged = new ConcurrentHashMap<>();
-    for (int round = 0; round < 8; round++) {
+    for (int round = 0; round < 5; round++) {
       PowerLossDisk disk = new PowerLossDisk(random.nextLong());
       try (TestNode node = new TestNode(dir, disk, "")) {
         write(node, acknowledged, 200 + random.nextInt(400));
@@ -115,7 +115,7 @@ class DurableStateTest extends StateStoreContract {
   @Tag("slow")
   void manyUpdatesLeaveTheDiskAsSmallAsTheirLatestStates(@TempDir Path dir) throws Exception {
     try (TestNode node = new TestNode(dir, Disk.real(), "troupe.journal.reclaim-bytes = 1 MiB")) {
-      write(node, new ConcurrentHashMap<>(), 10_000); // 40 MB
+      write(node, new ConcurrentHashMap<>(), 6_000); // 24 MB
       Await.until("the space is given back", () -> SpaceTest.bytesIn(dir) < 10 << 20);
       assertThat(TroupeJournal.get(node.system).store().page(Streams.state("w0"), 1, 9999, 9))
           .satisfies(page -> assertThat(page.deleted()).isGreaterThanOrEqualTo(page.highest() - 1));

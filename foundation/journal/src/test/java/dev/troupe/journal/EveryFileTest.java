@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.journal.store.EventStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,14 +14,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Harms each file and folder of a journal in turn, and starts a node on it three times. The table
- * of what happened is left in {@code target/every-file-*.md}.
+ * Harms each file and folder of a journal in turn, and starts on it three times, the last time
+ * with a whole node. The table of what happened is left in {@code target/every-file-*.md}.
  */
 @Order(1)
 class EveryFileTest {
@@ -36,6 +38,9 @@ class EveryFileTest {
 
   @TempDir Path dir;
   private final List<Object> events = new ArrayList<>();
+
+  private JournalSettings settingsOfCopy;
+  private List<String> stored;
 
   @Test
   @Tag("slow")
@@ -90,6 +95,12 @@ class EveryFileTest {
   }
 
   private void harmEach(String title) throws Exception {
+    Path copy = dir.resolve("copy");
+    settingsOfCopy =
+        JournalSettings.from(TestNode.config(copy, SETTINGS).getConfig("troupe.journal"));
+    Folders.copy(dir.resolve("good"), copy);
+    stored = readCopy();
+    assertThat(stored.size()).as("events behind the snapshot").isEqualTo(events.size() - 3);
     StringBuilder table =
         new StringBuilder("| file | harm | three starts |\n| --- | --- | --- |\n");
     for (Path name : Folders.names(dir.resolve("good"))) {
@@ -108,11 +119,13 @@ class EveryFileTest {
     Folders.copy(dir.resolve("good"), copy);
     harm(copy.resolve(name), harm);
     // A snapshot is one actor's: the node starts, and that actor does not.
-    Path untouched = name.startsWith("snapshots") ? copy.resolve("snapshots") : copy;
+    boolean ofActor = name.startsWith("snapshots");
+    Path untouched = ofActor ? copy.resolve("snapshots") : copy;
+    Supplier<String> open = () -> ofActor ? start(copy) : openStore(copy);
     Map<Path, ByteBuffer> found = Folders.content(untouched);
-    String outcome = start(copy);
+    String outcome = open.get();
     String what = name + " " + harm + ": " + outcome;
-    assertThat(List.of(start(copy), start(copy))).as(what).containsOnly(outcome);
+    assertThat(List.of(open.get(), start(copy))).as(what).containsOnly(outcome);
     boolean needless =
         name.getFileName()
             .toString()
@@ -124,7 +137,7 @@ class EveryFileTest {
       assertThat(outcome).as(what).containsAnyOf(named, "there is no write-ahead file");
       Folders.delete(copy.resolve(name));
       Folders.copy(dir.resolve("good").resolve(name), copy.resolve(name));
-      assertThat(start(copy)).as("with the file put back, " + what).isEqualTo(ALL_DATA);
+      assertThat(open.get()).as("with the file put back, " + what).isEqualTo(ALL_DATA);
     }
     return outcome;
   }
@@ -144,8 +157,30 @@ class EveryFileTest {
       assertThat(node.diary("a").recovered().equals(events)).as("all events are there").isTrue();
       return ALL_DATA;
     } catch (DamagedJournalException refused) {
-      return "refused, untouched: "
-          + refused.getMessage().replace(folder + "/", "").replace('\n', ' ');
+      return outcome(folder, refused);
     }
+  }
+
+  /** What a node does with its folder, without the ActorSystem around it. */
+  private String openStore(Path copy) {
+    try {
+      assertThat(readCopy().equals(stored)).as("all events are there").isTrue();
+      return ALL_DATA;
+    } catch (DamagedJournalException refused) {
+      return outcome(copy, refused);
+    }
+  }
+
+  private List<String> readCopy() {
+    try (EventStore store = EventStore.open(settingsOfCopy, Disk.real())) {
+      return store.read("a", 1, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
+          .map(it -> it.sequence() + "=" + new String(it.bytes(), StandardCharsets.ISO_8859_1))
+          .toList();
+    }
+  }
+
+  private static String outcome(Path folder, DamagedJournalException refused) {
+    return "refused, untouched: "
+        + refused.getMessage().replace(folder + "/", "").replace('\n', ' ');
   }
 }

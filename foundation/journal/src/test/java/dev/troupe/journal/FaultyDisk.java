@@ -26,7 +26,7 @@ public final class FaultyDisk implements Disk {
   /** How many files can be deleted before the next one cannot; negative for all. */
   public final AtomicInteger deletesLeft = new AtomicInteger(-1);
 
-  /** Whether files that are deleted are there all the same. */
+  /** Whether files that are deleted are there all the same; folders are not synced then. */
   volatile boolean keeps;
 
   /** Whether files can be created. */
@@ -74,7 +74,9 @@ public final class FaultyDisk implements Disk {
 
   @Override
   public void syncFolder(Path folder) throws IOException {
-    real.syncFolder(folder);
+    if (!keeps) {
+      real.syncFolder(folder);
+    }
   }
 
   @Override

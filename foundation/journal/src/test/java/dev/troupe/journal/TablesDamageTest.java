@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +23,13 @@ class TablesDamageTest {
   private static final long SEED = 99;
 
   @TempDir Path dir;
-  private Path good;
-  private List<String> all;
+  private static Path good;
+  private static List<String> all;
 
-  @BeforeEach
-  void write() {
-    good = dir.resolve("good");
+  /** The tests damage only copies of it. */
+  @BeforeAll
+  static void write(@TempDir Path shared) {
+    good = shared.resolve("good");
     Random random = new Random(SEED);
     try (EventStore store = TestStores.open(good)) {
       for (int i = 1; i <= EVENTS; i++) {

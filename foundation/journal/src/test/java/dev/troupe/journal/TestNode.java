@@ -20,8 +20,7 @@ public final class TestNode implements AutoCloseable {
 
   /** Throws what the journal says if it refuses the folder. */
   public TestNode(Path dir, Disk disk, String settings) {
-    Config config =
-        ConfigFactory.parseString(SMALL + settings).withFallback(TestStores.config(dir));
+    Config config = config(dir, settings);
     system =
         ActorSystem.create(
             "node", ActorSystemSetup.create(BootstrapSetup.create(config), new DiskSetup(disk)));
@@ -31,6 +30,10 @@ public final class TestNode implements AutoCloseable {
       close();
       throw refused;
     }
+  }
+
+  static Config config(Path dir, String settings) {
+    return ConfigFactory.parseString(SMALL + settings).withFallback(TestStores.config(dir));
   }
 
   public Diary diary(String id) {

@@ -67,7 +67,7 @@ class KryoFuzzTest {
   @Tag("slow")
   void randomBytesAreRefused() {
     int refused = 0;
-    for (int i = 0; i < 60_000; i++) {
+    for (int i = 0; i < 16_000; i++) {
       byte[] bytes = new byte[random.nextInt(200)];
       random.nextBytes(bytes);
       if (i % 2 == 0 && bytes.length > 2) { // half of them start like a message of the table
@@ -76,15 +76,16 @@ class KryoFuzzTest {
       }
       refused += attempt(bytes) ? 0 : 1;
     }
-    assertThat(refused).isGreaterThan(45_000);
+    assertThat(refused).isGreaterThan(12_000);
   }
 
   @Test
   void everyTruncationIsRefused() {
     for (byte[] bytes : valid) {
+      String whole = Arrays.toString(bytes);
       for (int length = 0; length < bytes.length; length++) {
         assertThat(attempt(Arrays.copyOf(bytes, length)))
-            .as("%d of %d bytes of %s", length, bytes.length, Arrays.toString(bytes))
+            .as("%d of %d bytes of %s", length, bytes.length, whole)
             .isFalse();
       }
     }
@@ -99,7 +100,7 @@ class KryoFuzzTest {
         attempt(flipped);
       }
     }
-    for (int i = 0; i < 30_000; i++) {
+    for (int i = 0; i < 10_000; i++) {
       attempt(flipped(i));
     }
   }

@@ -15,11 +15,12 @@ import java.util.List;
 record Authority(Path folder) {
 
   private static final String RSA = "-keyalg RSA -keysize 2048";
+  private static final String EC = "-keyalg EC -groupname secp256r1";
   private static final String PASSWORD = "only for this test";
 
   static Authority in(Path folder, String name) throws Exception {
     Authority authority = new Authority(Files.createDirectories(folder));
-    authority.keytool("-genkeypair -alias ca -ext bc:c -dname CN=" + name + " " + RSA);
+    authority.keytool("-genkeypair -alias ca -ext bc:c -dname CN=" + name + " " + EC);
     return authority;
   }
 
@@ -66,6 +67,9 @@ record Authority(Path folder) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
     command.addAll(List.of("-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1"));
+    for (String part : List.of("keyPbe", "certPbe", "mac")) { // the store guards no secret
+      command.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1");
+    }
     command.addAll(List.of(arguments.split(" ")));
     command.addAll(List.of("-validity", "2"));
     command.addAll(List.of("-keystore", store().toString(), "-storepass", PASSWORD));

@@ -93,7 +93,7 @@ class SendFromFileTest {
   @Test
   @Tag("slow")
   void theyArriveOverTls(@TempDir Path folder) throws Exception {
-    LaneSettings.Tls files = Authority.in(folder, "authority").issue("troupe");
+    LaneSettings.Tls files = Authority.in(folder, "troupe").own();
     DataLane to = lanes.open(LaneSettings.server("a", "127.0.0.1", 0).withTls(files));
     assertArrives(lanes.open(LaneSettings.client("b").withTls(files)), to, 1 << 20, 1 << 20);
   }

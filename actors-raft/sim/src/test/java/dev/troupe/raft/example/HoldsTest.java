@@ -2,6 +2,7 @@ package dev.troupe.raft.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.RunSettings;
 import dev.troupe.raft.StateMachineSimulation;
 import dev.troupe.raft.typed.BehaviorScenario;
 import dev.troupe.raft.typed.RaftBehavior;
@@ -27,6 +28,8 @@ class HoldsTest {
       """;
 
   private static final Duration LONG = Duration.ofMinutes(10);
+  private static final RunSettings SETTINGS =
+      new RunSettings(3, 3, 40, Duration.ofSeconds(8), Duration.ofSeconds(3));
 
   /** A throw at a firing fails the run: the timer is early, cancelled, or has fired before. */
   private static final RaftBehavior<Holds> STRICT =
@@ -73,7 +76,7 @@ class HoldsTest {
         BehaviorScenario.of(seed % 4 == 0 ? Holds.BEHAVIOR : STRICT, HoldsTest::request)
             .invariant("no timer is overtaken", holds -> !holds.seats().containsKey("overdue"))
             .replies("holds expire", Holds.Expire.class, all -> !all.isEmpty());
-    assertThat(StateMachineSimulation.of(scenario).withConfig(CONFIG).run(seed).answered())
-        .isPositive();
+    var simulation = StateMachineSimulation.of(scenario).withConfig(CONFIG).withSettings(SETTINGS);
+    assertThat(simulation.run(seed).answered()).isPositive();
   }
 }

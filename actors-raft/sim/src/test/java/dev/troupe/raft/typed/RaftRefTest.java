@@ -158,18 +158,18 @@ class RaftRefTest {
             (count, it) -> {
               RaftEffect<Long, Long> effect = RaftEffect.of(count, count);
               for (int i = 0; i < it.factor(); i++) {
-                effect = effect.startSingleTimer("t" + i, new Add(1), Duration.ofMillis(1_000 + i));
+                effect = effect.startSingleTimer("t" + i, new Add(1), Duration.ofMillis(1_000 + i * 3L / 2));
               }
               return effect;
             });
     start(timed, timed, timed);
-    assertThat(ask("n1", new Times(3_000))).isZero();
+    assertThat(ask("n1", new Times(2_000))).isZero();
     for (String node : List.of("n1", "n2", "n3")) {
       sim.runFor(Duration.ofMillis(1_100));
       restart(node, timed);
     }
     sim.runFor(Duration.ofSeconds(4));
-    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(3_000);
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(2_000);
     assertThat(diverged).isEmpty();
   }
 

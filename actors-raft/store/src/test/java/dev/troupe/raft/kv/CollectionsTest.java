@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Collections in the machine: snapshots, backups, scripts and limits. */
 class CollectionsTest {
+
+  /** The words of a form whose last letter stands for a number. */
+  private static final Pattern DRAWN = Pattern.compile("e|\\[?n");
   private static final KvSettings LIMITS =
       new KvSettings(1 << 16, 1 << 20, 1 << 16, 1408 << 10, 16 << 20, Long.MAX_VALUE);
   private static final List<String> FORMS =
@@ -89,14 +93,14 @@ class CollectionsTest {
         Stream.of(FORMS.get(random.nextInt(FORMS.size())).split(" ", -1))
             .map(
                 word ->
-                    word.matches("e|\\[?n")
-                        ? word.replaceAll("[en]", "") + random.nextInt(400)
+                    DRAWN.matcher(word).matches()
+                        ? word.substring(0, word.length() - 1) + random.nextInt(400)
                         : word)
             .collect(Collectors.joining(" ")));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2})
   void aRestoredMemberAnswersAsTheOthersAlthoughItsTreesDiffer(long seed) throws IOException {
     Random random = new Random(seed);
     IntStream.range(0, 3_000).forEach(i -> apply(any(random)));

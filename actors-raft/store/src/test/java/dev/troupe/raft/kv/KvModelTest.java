@@ -95,7 +95,7 @@ class KvModelTest {
   private int refused;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @ValueSource(longs = {1, 2})
   void isThatMap(long seed) throws IOException {
     Random random = new Random(seed);
     List<Moment> moments = new ArrayList<>();

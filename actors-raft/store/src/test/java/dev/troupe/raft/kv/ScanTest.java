@@ -49,7 +49,7 @@ class ScanTest {
         kv.apply(random.nextBoolean() ? KvOp.DEL : KvOp.APPEND, key, "x");
       }
     } while (!cursor.equals("0"));
-    assertThat(seen).containsAll(throughout);
+    assertThat(throughout).allMatch(new HashSet<>(seen)::contains, "seen");
     seen.retainAll(throughout);
     assertThat(seen).doesNotHaveDuplicates();
   }

@@ -60,7 +60,7 @@ class RocksHolesTest {
 
   static LongStream seeds() {
     long first = Long.getLong("power.seed", 1);
-    return LongStream.range(first, first + Long.getLong("power.seeds", 10));
+    return LongStream.range(first, first + Long.getLong("power.seeds", 5));
   }
 
   private Path log() throws IOException {

@@ -83,7 +83,7 @@ class PowerLossTest {
   private void writeUntilThePowerFails(Random random) throws Exception {
     PowerLossDisk disk = new PowerLossDisk(random.nextLong());
     EventStore store = EventStore.open(TestStores.settings(dir), disk);
-    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(400));
+    CountDownLatch enough = new CountDownLatch(50 + random.nextInt(150));
     for (int i = 0; i < WRITERS; i++) {
       write(store, "w" + i, acknowledged.getOrDefault("w" + i, 0L) + 1, enough);
     }

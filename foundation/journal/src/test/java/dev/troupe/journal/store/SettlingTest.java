@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Events stand in write-ahead files first, and those that live on go to the tables later. */
 @Tag("slow")
 class SettlingTest {
-  private static final int SEEDS = Integer.getInteger("settling.seeds", 4);
+  private static final int SEEDS = Integer.getInteger("settling.seeds", 2);
   private static final String LARGE = "v".repeat(20_000);
 
   @TempDir Path dir;

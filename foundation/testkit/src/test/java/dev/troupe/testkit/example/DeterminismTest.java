@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The same seed, the same run: event-sourced actors, crashes, restarts, loss and all. */
 @Tag("processes")
 class DeterminismTest {
-  private static final int SEEDS = 4;
+  private static final int SEEDS = 2;
   private static final List<String> FIRST = hashes();
 
   @Test

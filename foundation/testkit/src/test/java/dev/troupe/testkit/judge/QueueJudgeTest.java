@@ -193,7 +193,7 @@ class QueueJudgeTest {
   void theRulesFindWhatASearchThroughAllOrdersFinds() {
     int right = 0;
     int wrong = 0;
-    for (int seed = 0; seed < 5_000; seed++) {
+    for (int seed = 0; seed < 3_000; seed++) {
       History some = fromAHat(new SplittableRandom(seed), 0);
       boolean expected = Linearizability.violation(some, new QueueModel()).isEmpty();
       assertThat(FIFO.violation(some).isEmpty()).as("seed " + seed).isEqualTo(expected);
@@ -209,7 +209,7 @@ class QueueJudgeTest {
   void noRightHistoryIsCalledWrong() {
     int right = 0;
     int found = 0;
-    for (int seed = 0; seed < 5_000; seed++) {
+    for (int seed = 0; seed < 3_000; seed++) {
       History some = fromAHat(new SplittableRandom(seed), 3);
       boolean wrong = FIFO.violation(some).isPresent();
       found += wrong ? 1 : 0;

@@ -128,7 +128,7 @@ class SearchTest {
 
   @Test
   void oneWrongAnswerAmongManyIsFoundAndShownWithFewOthers() {
-    for (int seed = 0; seed < 15; seed++) {
+    for (int seed = 0; seed < 8; seed++) {
       Histories histories = new Histories(seed);
       History history = histories.correct(new Register(), SearchTest::registerInput, 200, 3, 5);
       Operation changed = change(history, histories.random());

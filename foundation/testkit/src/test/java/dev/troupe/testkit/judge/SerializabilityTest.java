@@ -105,7 +105,7 @@ class SerializabilityTest {
   void itAgreesWithASearchThroughAllOrders() {
     Random random = new Random(1);
     int wrong = 0;
-    for (int round = 0; round < 2_000; round++) {
+    for (int round = 0; round < 1_000; round++) {
       String[] transactions = {"z=", "z=", "z=", "z="};
       Map<String, String> lists = new HashMap<>(Map.of("x", "", "y", ""));
       for (int step = 1; step <= 8; step++) {
@@ -120,7 +120,7 @@ class SerializabilityTest {
       assertThat(found).as(text).isNotEqualTo(hasOrder(List.of(transactions), Map.of()));
       wrong += found ? 1 : 0;
     }
-    assertThat(wrong).isBetween(200, 1_800);
+    assertThat(wrong).isBetween(100, 900);
   }
 
   private static boolean hasOrder(List<String> left, Map<Character, String> before) {

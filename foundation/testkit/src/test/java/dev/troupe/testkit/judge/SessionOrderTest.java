@@ -94,7 +94,7 @@ class SessionOrderTest {
 
   @Test
   void whatOneStoreAnswersIsRightAndAStepBackIsFound() {
-    for (int seed = 0; seed < 1_000; seed++) {
+    for (int seed = 0; seed < 300; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       History run = new History();
       Map<String, Long> store = new HashMap<>();

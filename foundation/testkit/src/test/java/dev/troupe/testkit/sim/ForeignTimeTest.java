@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +69,7 @@ class ForeignTimeTest {
   }
 
   /** Asks whenever it has no lease, and acts each 3 ms while it has one. */
-  private static Behavior<?> holder(SimNodeContext world, Ends ends, List<Act> acts) {
+  private static Behavior<?> holder(SimNodeContext world, Ends ends, List<Act> acts, Set<String> acted) {
     Grant[] held = new Grant[1];
     long[] askedAt = new long[1];
     world.network().register("holder", grant -> held[0] = (Grant) grant);
@@ -80,6 +82,7 @@ class ForeignTimeTest {
                   () -> {
                     if (held[0] != null && holds(world, ends, held[0], askedAt[0])) {
                       acts.add(new Act(world.nodeName(), held[0].number()));
+                      acted.add(world.nodeName());
                     } else {
                       held[0] = null;
                       askedAt[0] = world.monotonicNanos().getAsLong();
@@ -103,11 +106,12 @@ class ForeignTimeTest {
   /** Whether it comes to light within seconds that the leases are none. */
   private static boolean isFound(long seed, Ends ends, boolean clocksDiffer) {
     List<Act> acts = new ArrayList<>();
+    Set<String> acted = new HashSet<>();
     try (Sim sim = Sim.seeded(seed, SETTINGS.withClocksDiffer(clocksDiffer))) {
       sim.network().usual(LinkProfile.between(ofMillis(1), ofMillis(5)));
       sim.node("grantor", ForeignTimeTest::grantor);
-      sim.node("a", world -> holder(world, ends, acts));
-      sim.node("b", world -> holder(world, ends, acts));
+      sim.node("a", world -> holder(world, ends, acts, acted));
+      sim.node("b", world -> holder(world, ends, acts, acted));
       sim.always(
           "one holder at a time",
           () -> {
@@ -116,16 +120,12 @@ class ForeignTimeTest {
                 ? Optional.of(acts.get(last) + " acts after " + acts.get(last - 1))
                 : Optional.empty();
           });
-      sim.runUntil("leases serve", () -> acts.size() > 200 && bothAct(acts), ofSeconds(10));
+      sim.runUntil("leases serve", () -> acts.size() > 200 && acted.size() == 2, ofSeconds(10));
       return false;
     } catch (SimFailure failure) {
       assertThat(failure.invariant()).isIn("one holder at a time", "leases serve");
       return true;
     }
-  }
-
-  private static boolean bothAct(List<Act> acts) {
-    return acts.stream().map(Act::holder).distinct().count() == 2;
   }
 
   private static long found(Ends ends, boolean clocksDiffer) {

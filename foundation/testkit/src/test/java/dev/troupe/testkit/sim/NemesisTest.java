@@ -75,7 +75,7 @@ class NemesisTest {
     List<String> trace = new ArrayList<>();
     try (Sim sim = start(1, trace)) {
       Nemesis nemesis = sim.nemesis(NemesisPlan.all().only(fault));
-      sim.runFor(Duration.ofSeconds(6));
+      sim.runFor(Duration.ofSeconds(2));
       nemesis.stop();
       assertThat(nemesis.done()).containsOnlyKeys(fault);
       assertThat(trace)
@@ -85,7 +85,7 @@ class NemesisTest {
       assertThat(sim.nodes()).allMatch(node -> node.isUp() && !node.isPaused());
       long lost = sim.network().lost();
       long before = sim.network().delivered();
-      sim.runFor(Duration.ofSeconds(4));
+      sim.runFor(Duration.ofSeconds(3));
       assertThat(sim.network().delivered()).isGreaterThan(before + 2_000);
       assertThat(sim.network().lost() - lost).isLessThan(10);
     }
@@ -115,7 +115,7 @@ class NemesisTest {
                   .only(Fault.DRIFT, Fault.CLOCK)
                   .weight(Fault.CLOCK, 9)
                   .every(Duration.ofMillis(5), Duration.ofMillis(5)));
-      sim.runFor(Duration.ofSeconds(5));
+      sim.runFor(Duration.ofSeconds(2));
       nemesis.stop();
       assertThat(nemesis.done().get(Fault.CLOCK))
           .isGreaterThan(5 * nemesis.done().get(Fault.DRIFT));

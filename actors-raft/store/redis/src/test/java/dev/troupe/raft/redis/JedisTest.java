@@ -128,7 +128,7 @@ class JedisTest {
         scanned.addAll(page.getResult());
         cursor = page.getCursor();
       } while (!cursor.equals(ScanParams.SCAN_POINTER_START));
-      assertThat(scanned).containsExactlyInAnyOrderElementsOf(keys);
+      assertThat(scanned.stream().sorted().toList()).isEqualTo(keys.stream().sorted().toList());
     }
   }
 }

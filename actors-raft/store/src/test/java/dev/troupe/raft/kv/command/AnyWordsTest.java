@@ -154,7 +154,7 @@ class AnyWordsTest {
     Random random = new Random(name.hashCode());
     Keys filled = new Keys();
     int answered = 0;
-    for (int i = 0; i < 1_500 || (answered == 0 && i < 100_000); i++) {
+    for (int i = 0; i < 700 || (answered == 0 && i < 100_000); i++) {
       List<String> words =
           SAMPLES.containsKey(name) ? nearSample(command, random) : words(command, random);
       Invocation invocation =

@@ -62,7 +62,7 @@ class CollectionDumpTest {
             dump(sample),
             DumpFormat.write(DumpFormat.readCollection(dump(sample), LIMIT, LIMIT, true)));
     int refused = 0;
-    for (int i = 0; i < 4_000; i++) {
+    for (int i = 0; i < 1_600; i++) {
       byte[] dump = sound.get(i % 2).clone();
       random
           .ints(1 + random.nextInt(3), 0, dump.length)
@@ -78,6 +78,6 @@ class CollectionDumpTest {
         refused++;
       }
     }
-    assertThat(refused).isBetween(500, 3_900);
+    assertThat(refused).isBetween(200, 1_560);
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TreeTest {
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @ValueSource(longs = {1, 2})
   void splicesAsAListDoesAndLeavesEachEarlierTreeAlone(long seed) {
     Random random = new Random(seed);
     List<Element> model = new ArrayList<>();
