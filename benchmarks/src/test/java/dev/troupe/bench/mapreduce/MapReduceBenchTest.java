@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +33,16 @@ class MapReduceBenchTest {
 
   private static final int BYTES = 60_000;
 
+  private static Path jobs;
+
   @TempDir private Path folder;
   private final List<String> progress = new ArrayList<>();
   private final List<String> partial = new ArrayList<>();
+
+  @BeforeAll
+  static void compileJobs(@TempDir Path shared) throws IOException {
+    jobs = JobSources.jar(shared.resolve("jar"));
+  }
 
   private JobTimes measure(int runs, String stray) throws Exception {
     return measure(new Method(Set.of(Figure.RESTED), true, runs, runs), stray, "data");
@@ -50,7 +58,7 @@ class MapReduceBenchTest {
             method,
             folder.resolve(inputs),
             folder.resolve("data"));
-    JobSystem ours = new InThisThread(JobSources.jar(folder.resolve("jar")), stray);
+    JobSystem ours = new InThisThread(jobs, stray);
     return new MapReduceBench(
             plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, progress::add)
         .run(times -> partial.add(times.table() + times.summary()));

@@ -24,6 +24,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -124,7 +125,9 @@ class SparkFolderTest {
   private static String text(int lines, Random random) {
     StringBuilder text = new StringBuilder();
     for (int word = 1; word <= lines * 25; word++) {
-      random.ints(3, 'a', 'z' + 1).forEach(text::appendCodePoint);
+      for (int letter = 0; letter < 3; letter++) {
+        text.append((char) random.nextInt('a', 'z' + 1));
+      }
       text.append(word % 25 == 0 ? '\n' : ' ');
     }
     return text.toString();
@@ -137,7 +140,7 @@ class SparkFolderTest {
 
   @Test
   void itsWordsAreThoseOfASequentialCount() {
-    Map<String, Long> counts = new TreeMap<>();
+    Map<String, Long> counts = new HashMap<>();
     for (String text : TEXTS.values()) {
       for (String word : text.split("[^a-z]+", -1)) {
         counts.merge(word, 1L, Long::sum);
@@ -145,7 +148,7 @@ class SparkFolderTest {
     }
     counts.remove("");
     JobStatus ended = run(new WordCount(), "/logs", "/words", Map.of("output.compression", "zstd"));
-    Map<String, Long> counted = new TreeMap<>();
+    Map<String, Long> counted = new HashMap<>();
     for (String line : await(jobs.outputLines(ended))) {
       counted.put(line.substring(0, line.indexOf('\t')), Long.valueOf(line.split("\t", 2)[1]));
     }
