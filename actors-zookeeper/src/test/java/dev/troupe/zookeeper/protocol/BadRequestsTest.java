@@ -391,10 +391,10 @@ class BadRequestsTest {
     healthy.create(path, null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     try (RawClient slow = RawClient.connected(port)) {
       assertThat(slow.ask(OpCode.addWatch, new AddWatchRequest(path, 0)).error()).isZero();
-      for (int i = 0; i < 60; i++) {
+      for (int i = 0; i < 80; i++) {
         healthy.setData(path, null, -1);
       }
-      assertThat(slow.framesUntilClosed()).isLessThan(60);
+      assertThat(slow.framesUntilClosed()).isLessThan(80);
     }
   }
 

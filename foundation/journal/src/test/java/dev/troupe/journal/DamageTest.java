@@ -144,6 +144,7 @@ class DamageTest {
       Files.write(last.file(), torn);
       List<String> found = wal.recover();
       assertThat(found).hasSizeBetween(59, 60).isEqualTo(wal.all().subList(0, found.size()));
+      assertThat(wal.recover()).as("the second time").isEqualTo(found);
       if (from < last.to() - 2 * Frame.ALIGNMENT) {
         assertThat(found).as("torn at " + from).hasSize(59);
       }
