@@ -1,5 +1,6 @@
 package dev.troupe.app.audit;
 
+import dev.troupe.app.disk.Disk;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,14 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A bounded series of private files that hold only whole lines, such as {@code work-000017.jsonl}.
@@ -51,16 +49,12 @@ final class LineFiles {
   }
 
   private List<Long> numbers() throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.map(file -> own.matcher(file.getFileName().toString()))
-          .filter(Matcher::matches)
-          .map(found -> Long.valueOf(found.group(1)))
-          .sorted()
-          .toList();
-    }
+    return Disk.list(folder).stream()
+        .map(file -> own.matcher(file.getFileName().toString()))
+        .filter(Matcher::matches)
+        .map(found -> Long.valueOf(found.group(1)))
+        .sorted()
+        .toList();
   }
 
   /** Finds the newest file, and drops the half line that a crash may have left in it. */
@@ -122,17 +116,13 @@ final class LineFiles {
   }
 
   private void create() throws IOException {
-    Files.createDirectories(folder, mode("rwx------"));
-    Files.createFile(file(newest), mode("rw-------"));
+    Files.createDirectories(folder, Disk.mode("rwx------"));
+    Files.createFile(file(newest), Disk.mode("rw-------"));
     for (long number : numbers()) {
       if (number <= newest - bounds.files()) {
         Files.deleteIfExists(file(number));
       }
     }
-  }
-
-  private static FileAttribute<?> mode(String text) {
-    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
   }
 
   /** The time of the oldest line, once older files have been dropped. */

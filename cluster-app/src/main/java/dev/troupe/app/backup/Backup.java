@@ -3,6 +3,7 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.raft.kv.BackupFile;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -55,10 +55,7 @@ public final class Backup {
     try {
       Header header = write(draft);
       approval.check(header);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel names = FileChannel.open(folder)) {
-        names.force(true);
-      }
+      Disk.rename(draft, file);
       return header;
     } finally {
       screen.clear();

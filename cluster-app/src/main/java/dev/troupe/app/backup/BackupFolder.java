@@ -6,6 +6,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Manifest.Part;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.app.users.UsersClient;
@@ -142,7 +143,7 @@ public final class BackupFolder implements Closeable {
       }
       Files.createDirectories(folder);
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-      GzipFile.sync(folder.toRealPath().getParent());
+      Disk.sync(folder.toRealPath().getParent());
     }
     FileChannel mark =
         FileChannel.open(
@@ -154,12 +155,8 @@ public final class BackupFolder implements Closeable {
   }
 
   private static boolean isEmptyFolder(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return false;
-    }
-    try (Stream<Path> inside = Files.list(folder)) {
-      return inside.allMatch(file -> file.endsWith("lost+found"));
-    }
+    return Files.isDirectory(folder)
+        && Disk.list(folder).stream().allMatch(file -> file.endsWith("lost+found"));
   }
 
   /** Opens the folder of earlier backups, for one command alone. */
@@ -235,8 +232,7 @@ public final class BackupFolder implements Closeable {
 
   /** The voters of the clusters into which all was restored since the last backup. */
   List<String> successors() throws IOException {
-    Path file = folder.resolve(SUCCESSORS);
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    return Disk.lines(folder.resolve(SUCCESSORS));
   }
 
   /** The folder is not yet that cluster's, since the restore may have been a drill. */

@@ -48,7 +48,7 @@ record FileList(Path file) {
                 }
               });
         });
-    GzipFile.sync(file.getParent());
+    Disk.sync(file.getParent());
   }
 
   private static void line(Object value, OutputStream out) throws IOException {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IORunnable;
 
 /** One run of {@code restore} from a folder. It checks everything before it writes anything. */
 public final class FolderRestore {
@@ -264,7 +265,7 @@ public final class FolderRestore {
     return (ServiceBackup.Data) part(service);
   }
 
-  private static void explained(Service service, RestoreRun.Work work) throws IOException {
+  private static void explained(Service service, IORunnable work) throws IOException {
     try {
       work.run();
     } catch (GfsException | FrangipaniException e) {

@@ -3,6 +3,7 @@ package dev.troupe.app.backup;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.local.VoterFolder;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.zk.Draft;
@@ -64,10 +65,10 @@ public record FormerFile(Path file, long count, String things) {
         .orElse(RetentionRules.hasShrunk(count, newCount))) {
       Path copy =
           Path.of(file + "." + written.truncatedTo(ChronoUnit.MILLIS).toString().replace(":", ""));
-      GzipFile.sync(
+      Disk.sync(
           Files.copy(
               file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING));
-      GzipFile.sync(copy.getParent());
+      Disk.sync(copy.getParent());
       screen.line(
           "the former backup, with %s %s, may be of another cluster, and stays as %s"
               .formatted(count, things, copy));

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,19 +81,14 @@ record Generations(Path top) {
   void commit(int number, Manifest manifest) throws IOException {
     Path draft = folder().resolve(number + DRAFT);
     manifest.write(draft);
-    rename(draft, Integer.toString(number));
+    Disk.rename(draft, folder().resolve(Integer.toString(number)));
   }
 
   /** Its pieces stay until {@link #deleteUnusedPieces}. */
   void delete(Generation generation) throws IOException {
     deleteDrafts();
-    rename(generation.folder(), generation.number() + DRAFT);
+    Disk.rename(generation.folder(), folder().resolve(generation.number() + DRAFT));
     deleteDrafts();
-  }
-
-  private void rename(Path from, String to) throws IOException {
-    Files.move(from, folder().resolve(to), StandardCopyOption.ATOMIC_MOVE);
-    GzipFile.sync(folder());
   }
 
   void deleteDrafts() throws IOException {
@@ -131,10 +125,9 @@ record Generations(Path top) {
     try {
       Files.createLink(draft, file);
     } catch (FileSystemException | UnsupportedOperationException noHardLinks) {
-      GzipFile.sync(Files.copy(file, draft));
+      Disk.sync(Files.copy(file, draft));
     }
-    Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
-    GzipFile.sync(draft.getParent());
+    Disk.rename(draft, name);
   }
 
   Pieces pieces(Service service) {

@@ -81,10 +81,4 @@ public final class GzipFile {
       throw e;
     }
   }
-
-  static void sync(Path fileOrFolder) throws IOException {
-    try (FileChannel channel = FileChannel.open(fileOrFolder)) {
-      channel.force(true);
-    }
-  }
 }

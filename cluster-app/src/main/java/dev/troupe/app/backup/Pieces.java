@@ -1,5 +1,6 @@
 package dev.troupe.app.backup;
 
+import dev.troupe.app.disk.Disk;
 import dev.troupe.frangipani.NameBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * The bytes of a backup's files. A piece is named after what its file system says of it, such as a
@@ -70,10 +70,10 @@ public record Pieces(Path folder) {
 
   /** Makes the names of all pieces durable. */
   void sync() throws IOException {
-    for (Path group : list(Files.createDirectories(folder))) {
-      GzipFile.sync(group);
+    for (Path group : Disk.list(Files.createDirectories(folder))) {
+      Disk.sync(group);
     }
-    GzipFile.sync(folder);
+    Disk.sync(folder);
   }
 
   /** Half of a name is enough to tell what may go, and takes little memory. */
@@ -94,8 +94,8 @@ public record Pieces(Path folder) {
    * Takes sorted short names. Deletes all other pieces, and what a killed backup has left of one.
    */
   void keepOnly(long[] kept) throws IOException {
-    for (Path group : list(folder)) {
-      for (Path file : list(group)) {
+    for (Path group : Disk.list(folder)) {
+      for (Path file : Disk.list(group)) {
         String name = file.getFileName().toString();
         if (isName(name)
             ? Arrays.binarySearch(kept, shortName(name)) < 0
@@ -103,15 +103,6 @@ public record Pieces(Path folder) {
           Files.delete(file);
         }
       }
-    }
-  }
-
-  private static List<Path> list(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.toList();
     }
   }
 }

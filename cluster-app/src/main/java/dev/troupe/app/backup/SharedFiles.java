@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * Finds the files that begin with the same piece: an original and its snapshots. GFS does not mark
@@ -27,11 +28,6 @@ final class SharedFiles {
       Comparator.comparingLong(Entry::fileId)
           .thenComparing(entry -> Instant.parse(entry.modified()), Comparator.reverseOrder())
           .thenComparingInt(entry -> entry.path().length());
-
-  interface Groups {
-    /** In each group the original is the first. */
-    void take(List<List<Entry>> groups) throws IOException;
-  }
 
   private final SelectedFiles files;
 
@@ -94,10 +90,10 @@ final class SharedFiles {
     return false;
   }
 
-  void read(Groups reader) throws IOException {
+  void read(IOConsumer<List<List<Entry>>> reader) throws IOException {
     int passes = (2 * shared.length + PER_PASS - 1) / PER_PASS;
     for (int pass = 0; pass < passes; pass++) {
-      reader.take(groups(pass, passes));
+      reader.accept(groups(pass, passes));
     }
   }
 

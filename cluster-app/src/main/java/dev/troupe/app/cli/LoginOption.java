@@ -1,10 +1,10 @@
 package dev.troupe.app.cli;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.disk.TextFiles;
 import dev.troupe.app.login.LoginFile;
 import dev.troupe.app.place.RemoteAccess;
@@ -17,17 +17,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.apache.commons.io.function.IORunnable;
 import picocli.CommandLine.Option;
 
 /** The option by which a command that draws a secret also writes a {@link LoginFile}. */
 final class LoginOption {
-
-  /** Makes the secret valid. */
-  interface Change {
-    void run() throws IOException;
-  }
 
   @Option(
       names = "--login",
@@ -36,15 +31,14 @@ final class LoginOption {
   private Path file;
 
   /** The file comes first, so that no secret is lost for a wrong path or a full disk. */
-  void around(KnownCluster cluster, Credential user, Change change) throws IOException {
+  void around(KnownCluster cluster, Credential user, IORunnable change) throws IOException {
     if (file == null) {
       change.run();
       return;
     }
     String text = login(cluster, user).text();
     try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.createFile(file, Disk.mode("rw-------"));
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(ExitCode.FAILED, "--login: " + file + " exists; name a new file", e);
     }
@@ -73,8 +67,7 @@ final class LoginOption {
       return new LoginFile(hosts, access.port(), TextFiles.read(access.ca()), user.text());
     }
     Config node =
-        ConfigFiles.parseIfThere(cluster.places().get(0).configFile())
-            .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+        ConfigFiles.resolveOwn(ConfigFiles.parseIfThere(cluster.places().get(0).configFile()));
     String port = "troupe.node.admin-port";
     String demanded = "troupe.clients.login-required";
     if (!node.hasPath(port)

@@ -79,7 +79,7 @@ public final class LaneNodes {
 
     Config node = ConfigFiles.parseIfThere(cluster.places().get(0).configFile()).resolve();
     String path = "troupe.node.tls.";
-    if (!node.hasPath(path + "certificate") || node.getString(path + "certificate").isEmpty()) {
+    if (ConfigFiles.text(node, path + "certificate").isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

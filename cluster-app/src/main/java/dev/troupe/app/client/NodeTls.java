@@ -2,7 +2,6 @@ package dev.troupe.app.client;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
@@ -23,8 +22,7 @@ public final class NodeTls {
    */
   public static Optional<ClientTls> ofRedisPorts(Path file) {
     try {
-      Config node =
-          ConfigFiles.parse(file).resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+      Config node = ConfigFiles.resolveOwn(ConfigFiles.parse(file));
       if (node.hasPath("troupe.admin")) {
         return Optional.of(ClientTls.trusting(Path.of(node.getString("troupe.admin.tls.ca"))));
       }
@@ -53,10 +51,6 @@ public final class NodeTls {
   }
 
   private static Optional<Path> file(Config node, String key) {
-    return Optional.of(key)
-        .filter(node::hasPath)
-        .map(node::getString)
-        .filter(text -> !text.isEmpty())
-        .map(Path::of);
+    return ConfigFiles.text(node, key).map(Path::of);
   }
 }

@@ -10,11 +10,13 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigParseable;
+import com.typesafe.config.ConfigResolveOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Parses files of settings, and those they include, by their byte-order marks: the library reads
@@ -41,6 +43,19 @@ public final class ConfigFiles {
     return Files.isRegularFile(file) && Files.isReadable(file)
         ? parse(file)
         : ConfigFactory.empty();
+  }
+
+  /** Replaces the substitutions that the file itself defines, and leaves the others open. */
+  public static Config resolveOwn(Config parsed) {
+    return parsed.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+  }
+
+  /** A setting's text, unless it is missing or empty. */
+  public static Optional<String> text(Config config, String key) {
+    return Optional.of(key)
+        .filter(config::hasPath)
+        .map(config::getString)
+        .filter(text -> !text.isEmpty());
   }
 
   private static Config parse(Path file, int depth) {

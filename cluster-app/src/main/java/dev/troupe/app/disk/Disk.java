@@ -3,10 +3,15 @@ package dev.troupe.app.disk;
 import dev.troupe.journal.disk.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 
 /** Small files, written so that a reader sees the old text or the new one, never half of it. */
@@ -23,6 +28,39 @@ public final class Disk {
   public static Path createFolders(Path folder) throws IOException {
     dev.troupe.journal.Disk.real().createFolders(folder);
     return folder;
+  }
+
+  /** Forces a file's bytes, or a folder's names, to the disk. */
+  public static void sync(Path fileOrFolder) throws IOException {
+    try (FileChannel channel = FileChannel.open(fileOrFolder)) {
+      channel.force(true);
+    }
+  }
+
+  /** Renames within a folder, at once and durably. */
+  public static void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    sync(from.getParent());
+  }
+
+  /** The permissions of a new file or folder, such as {@code rw-------}. */
+  public static FileAttribute<?> mode(String text) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
+  }
+
+  /** What is in a folder, in no order; nothing if there is no such folder. */
+  public static List<Path> list(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.toList();
+    }
+  }
+
+  /** The lines of a text file; none if there is no such file. */
+  public static List<String> lines(Path file) throws IOException {
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
   /** True if both are the same file or folder, whatever symbolic links lead there. */

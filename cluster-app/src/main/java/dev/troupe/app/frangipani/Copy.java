@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * Copies between this machine and Frangipani, in either direction. A file gets its name when it is
@@ -51,10 +52,6 @@ public final class Copy {
 
   /** One file, folder or link; {@code from} is empty for standard input. */
   public record Step(Optional<Path> from, Path to, FileKind kind, long bytes) {}
-
-  private interface Action {
-    void run() throws IOException;
-  }
 
   private static final int S_IFMT = 0170000;
   private static final int BATCH_FILES = 256;
@@ -225,7 +222,7 @@ public final class Copy {
     }
   }
 
-  private static Step attempt(Step step, Action action) {
+  private static Step attempt(Step step, IORunnable action) {
     try {
       action.run();
       return step;

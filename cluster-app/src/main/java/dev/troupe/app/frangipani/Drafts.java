@@ -11,21 +11,18 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.io.function.IOFunction;
 
 /** The files that a copy writes beside their targets. A failure or Ctrl-C deletes them. */
 final class Drafts implements AutoCloseable {
-  /** Makes a file or a link. */
-  interface Maker<T> {
-    T make(Path draft) throws IOException;
-  }
 
   private final Map<Path, Path> byTarget = new HashMap<>();
   private boolean closed;
 
-  synchronized <T> T begin(Path target, Maker<T> maker) throws IOException {
+  synchronized <T> T begin(Path target, IOFunction<Path, T> maker) throws IOException {
     requireOpen();
     Path draft = DraftNames.newDraft(target);
-    T made = maker.make(draft);
+    T made = maker.apply(draft);
     byTarget.put(target, draft);
     return made;
   }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IOBiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.LoggerFactory;
@@ -48,10 +49,6 @@ final class FsSocket implements FsReads, AutoCloseable {
   private static final Duration UNMOUNT_LIMIT = Duration.ofSeconds(1);
 
   private static final int MAX_CONNECTIONS = 4;
-
-  private interface Reading<T> {
-    T from(Entries entries, Path path) throws IOException;
-  }
 
   private final Supplier<FrangipaniClient> mount;
   private final NodeSocket socket;
@@ -142,11 +139,11 @@ final class FsSocket implements FsReads, AutoCloseable {
         });
   }
 
-  private <T> CompletionStage<T> answer(String path, Reading<T> reading) {
+  private <T> CompletionStage<T> answer(String path, IOBiFunction<Entries, Path, T> reading) {
     FrangipaniFileSystem mounted = begin();
     try {
       return CompletableFuture.completedFuture(
-          reading.from(new Entries(mounted.client()), mounted.getPath(path).toAbsolutePath()));
+          reading.apply(new Entries(mounted.client()), mounted.getPath(path).toAbsolutePath()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     } finally {

@@ -14,7 +14,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,9 +82,7 @@ public final class MountLosses implements MountPoint.Losses {
     String name = prefix + System.currentTimeMillis() + "-" + UUID.randomUUID() + "." + Mark.NEW;
     for (Path place : places) {
       try {
-        Files.createDirectories(
-            place,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(place, Disk.mode("rwx------"));
         if (!isOwn(place)) {
           throw new IOException("it belongs to another account");
         }

@@ -1,6 +1,7 @@
 package dev.troupe.app.gfs;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.io.IOException;
@@ -28,7 +29,8 @@ final class RiskySettings {
     leftBehind =
         listed.contains(usual)
             ? Optional.empty()
-            : anyChunk(usual).filter(chunk -> listed.stream().noneMatch(it -> isSame(it, usual)));
+            : anyChunk(usual)
+                .filter(chunk -> listed.stream().noneMatch(it -> Disk.isSame(it, usual)));
   }
 
   private static Optional<Path> anyChunk(Path folder) {
@@ -37,14 +39,6 @@ final class RiskySettings {
       return all.hasNext() ? Optional.of(all.next()) : Optional.empty();
     } catch (IOException noFolder) {
       return Optional.empty();
-    }
-  }
-
-  private static boolean isSame(Path listed, Path usual) {
-    try {
-      return Files.isSameFile(listed, usual);
-    } catch (IOException noFolder) {
-      return false;
     }
   }
 

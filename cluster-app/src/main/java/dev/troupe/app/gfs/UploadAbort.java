@@ -1,5 +1,6 @@
 package dev.troupe.app.gfs;
 
+import dev.troupe.app.process.ShutdownHooks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,7 @@ final class UploadAbort {
   <T> CompletionStage<T> ifFailed(CompletionStage<T> upload) {
     return upload
         .exceptionallyCompose(failure -> send().thenCompose(sent -> upload))
-        .whenComplete((file, failure) -> disarm());
+        .whenComplete((file, failure) -> ShutdownHooks.callOff(atCtrlC));
   }
 
   /** It never fails, because a node that it does not reach ends the session by itself. */
@@ -42,13 +43,5 @@ final class UploadAbort {
             .toCompletableFuture()
             .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
             .exceptionally(unheard -> null);
-  }
-
-  private void disarm() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(atCtrlC);
-    } catch (IllegalStateException ending) {
-      // The hook runs already.
-    }
   }
 }

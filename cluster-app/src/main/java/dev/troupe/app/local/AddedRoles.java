@@ -9,7 +9,6 @@ import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -29,10 +28,8 @@ public final class AddedRoles {
 
   /** None if the cluster has no such file. */
   public static SortedSet<String> read(Path data) {
-    Path file = data.resolve(FILE);
     try {
-      SortedSet<String> roles =
-          new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+      SortedSet<String> roles = new TreeSet<>(Disk.lines(data.resolve(FILE)));
       roles.removeIf(String::isBlank);
       return roles;
     } catch (IOException e) {

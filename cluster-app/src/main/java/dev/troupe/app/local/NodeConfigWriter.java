@@ -2,7 +2,6 @@ package dev.troupe.app.local;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.disk.Disk;
@@ -58,9 +57,7 @@ public final class NodeConfigWriter {
   public static boolean isOpen(ClusterFile cluster) {
     try {
       Config common = ConfigFiles.parse(cluster.data().resolve(COMMON_FILE));
-      return AllowedAccounts.namesIn(
-              common.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)))
-          .contains("*");
+      return AllowedAccounts.namesIn(ConfigFiles.resolveOwn(common)).contains("*");
     } catch (ConfigException e) {
       throw CommandFailure.usage(e.getMessage());
     }

@@ -3,7 +3,6 @@ package dev.troupe.app.login;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
@@ -84,9 +83,7 @@ public final class AdminFile {
    */
   public static Optional<KnownCluster> cluster(Path file) {
     try {
-      Config all =
-          ConfigFiles.parseIfThere(file)
-              .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+      Config all = ConfigFiles.resolveOwn(ConfigFiles.parseIfThere(file));
       if (all.hasPath(LoginFile.SECTION)) {
         throw CommandFailure.usage(
             "--config: %s is a login; `troupe login %<s` keeps it for all commands"

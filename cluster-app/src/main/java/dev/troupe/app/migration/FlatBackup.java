@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.io.function.IOBiConsumer;
 
 /**
  * A folder of backups as release 0.3 wrote it: one backup, whose files are at the top. It is read
@@ -15,18 +16,13 @@ public final class FlatBackup {
   /** The generation that it counts as. */
   public static final int GENERATION = 1;
 
-  /** Gives a file a further name, durably. */
-  public interface Linker {
-    void link(Path file, Path name) throws IOException;
-  }
-
   private FlatBackup() {}
 
   /** Gives the files below {@code top} the same names in a generation's draft. */
-  public static void adopt(Path top, List<Path> files, Path draft, Linker linker)
+  public static void adopt(Path top, List<Path> files, Path draft, IOBiConsumer<Path, Path> linker)
       throws IOException {
     for (Path file : files) {
-      linker.link(file, draft.resolve(top.relativize(file)));
+      linker.accept(file, draft.resolve(top.relativize(file)));
     }
   }
 

@@ -120,18 +120,18 @@ public final class NodeConfig {
     Config all =
         config
             .withValue(
-                "pekko.remote.artery.canonical.hostname", text(settings.self().hostInAddress()))
-            .withValue("pekko.remote.artery.canonical.port", number(settings.clusterPort()))
-            .withValue("pekko.remote.artery.bind.hostname", text(settings.bindHost()))
-            .withValue("pekko.remote.artery.bind.port", number(settings.clusterPort()))
+                "pekko.remote.artery.canonical.hostname", value(settings.self().hostInAddress()))
+            .withValue("pekko.remote.artery.canonical.port", value(settings.clusterPort()))
+            .withValue("pekko.remote.artery.bind.hostname", value(settings.bindHost()))
+            .withValue("pekko.remote.artery.bind.port", value(settings.clusterPort()))
             .withValue(
                 "pekko.cluster.roles", ConfigValueFactory.fromIterable(roles(config, settings)))
-            .withValue("troupe.journal.dir", text(settings.data().resolve("journal").toString()))
+            .withValue("troupe.journal.dir", value(settings.data().resolve("journal").toString()))
             .withValue(
-                "troupe.raft.snapshot-dir", text(settings.data().resolve("snapshots").toString()))
-            .withValue("troupe.redis.host", text(settings.clientHost(logins)))
-            .withValue("troupe.redis.port", number(settings.redisPort()))
-            .withValue("troupe.redis.password", text(password(settings)));
+                "troupe.raft.snapshot-dir", value(settings.data().resolve("snapshots").toString()))
+            .withValue("troupe.redis.host", value(settings.clientHost(logins)))
+            .withValue("troupe.redis.port", value(settings.redisPort()))
+            .withValue("troupe.redis.password", value(password(settings)));
     Config shared =
         withinHeap(
             withBoundedPlugins(withMasters(ServiceCatalog.complete(all, settings), settings)),
@@ -152,7 +152,7 @@ public final class NodeConfig {
               "recovery-event-timeout")) {
         String key = "troupe." + plugin + "." + wait;
         if (isTooLong(config, key)) {
-          bounded = bounded.withValue(key, text(SettingsReader.LONGEST_WAIT.toDays() + " days"));
+          bounded = bounded.withValue(key, value(SettingsReader.LONGEST_WAIT.toDays() + " days"));
         }
       }
     }
@@ -174,9 +174,9 @@ public final class NodeConfig {
       return config;
     }
     return config
-        .withValue(JOURNAL_PLUGIN, text(RaftJournal.IDENTIFIER))
-        .withValue("pekko.persistence.snapshot-store.plugin", text(RaftSnapshotStore.IDENTIFIER))
-        .withValue("troupe.replicated.group", text(MasterGroup.NAME));
+        .withValue(JOURNAL_PLUGIN, value(RaftJournal.IDENTIFIER))
+        .withValue("pekko.persistence.snapshot-store.plugin", value(RaftSnapshotStore.IDENTIFIER))
+        .withValue("troupe.replicated.group", value(MasterGroup.NAME));
   }
 
   private static boolean isTooLong(Config config, String key) {
@@ -239,18 +239,14 @@ public final class NodeConfig {
   private static Config withTls(Config config, TlsFiles tls) {
     String engine = "pekko.remote.artery.ssl.rotating-keys-engine.";
     return config
-        .withValue("pekko.remote.artery.transport", text("tls-tcp"))
-        .withValue("pekko.remote.artery.ssl.ssl-engine-provider", text(MutualTls.class.getName()))
-        .withValue(engine + "key-file", text(tls.key().toString()))
-        .withValue(engine + "cert-file", text(tls.certificate().toString()))
-        .withValue(engine + "ca-cert-file", text(tls.ca().toString()));
+        .withValue("pekko.remote.artery.transport", value("tls-tcp"))
+        .withValue("pekko.remote.artery.ssl.ssl-engine-provider", value(MutualTls.class.getName()))
+        .withValue(engine + "key-file", value(tls.key().toString()))
+        .withValue(engine + "cert-file", value(tls.certificate().toString()))
+        .withValue(engine + "ca-cert-file", value(tls.ca().toString()));
   }
 
-  private static ConfigValue text(String value) {
-    return ConfigValueFactory.fromAnyRef(value);
-  }
-
-  private static ConfigValue number(int value) {
+  private static ConfigValue value(Object value) {
     return ConfigValueFactory.fromAnyRef(value);
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
+import org.apache.commons.io.function.IORunnable;
 import picocli.CommandLine.Mixin;
 
 /** A subcommand of {@code troupe sim}. */
@@ -24,12 +25,7 @@ public abstract class SimulationCommand extends BaseCommand {
     return seeds.play(base, headline, runs, out());
   }
 
-  /** A run that has no seed. */
-  protected interface SingleRun {
-    void run() throws IOException;
-  }
-
-  protected final int playOnce(SingleRun run) throws IOException {
+  protected final int playOnce(IORunnable run) throws IOException {
     try {
       run.run();
       return ExitCode.OK;

@@ -22,20 +22,16 @@ public final class FoundPlace {
   /** Whether a section {@code troupe.node}, with or without the defaults, is of such a node. */
   public static boolean hasSeeds(Config node) {
     return (node.hasPath("seeds") && !node.getList("seeds").isEmpty())
-        || isSet(node, "seed-service");
+        || ConfigFiles.text(node, "seed-service").isPresent();
   }
 
   /** The section with {@code data/NAME} beside the file, if such a node names no folder. */
   public static Config withFolder(Config node, Path file) {
-    if (!hasSeeds(node) || isSet(node, "data")) {
+    if (!hasSeeds(node) || ConfigFiles.text(node, "data").isPresent()) {
       return node;
     }
     Path folder = file.toAbsolutePath().resolveSibling("data").resolve(node.getString("name"));
     return node.withValue("data", ConfigValueFactory.fromAnyRef(folder.toString()));
-  }
-
-  private static boolean isSet(Config node, String key) {
-    return node.hasPath(key) && !node.getString(key).isEmpty();
   }
 
   /** The keys {@code host} and {@code ports} of the node's last start; empty before its first. */

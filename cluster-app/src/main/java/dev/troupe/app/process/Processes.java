@@ -81,13 +81,9 @@ public final class Processes {
   private static List<ProcessHandle> awaitEnd(List<ProcessHandle> processes, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     List<ProcessHandle> left = processes.stream().filter(Processes::isAlive).toList();
-    while (!left.isEmpty() && System.nanoTime() < deadline && pause()) {
+    while (!left.isEmpty() && System.nanoTime() < deadline && Waits.pause(POLL)) {
       left = left.stream().filter(Processes::isAlive).toList();
     }
     return left;
-  }
-
-  private static boolean pause() {
-    return Waits.pause(POLL);
   }
 }

@@ -9,13 +9,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.commons.io.function.IORunnable;
 
 /** One command's share of a restore, which moves the cluster's {@link RestoreMark} on. */
 public final class RestoreRun {
-  /** Writes data. */
-  public interface Work {
-    void run() throws IOException;
-  }
 
   private final String id = UUID.randomUUID().toString();
   private final MarkClient cluster;
@@ -55,7 +52,7 @@ public final class RestoreRun {
    *
    * @param closed the services that a new restore closes
    */
-  public void carryOut(Source source, Set<String> closed, Work work) throws IOException {
+  public void carryOut(Source source, Set<String> closed, IORunnable work) throws IOException {
     try {
       move(
           mark.hasEnded()

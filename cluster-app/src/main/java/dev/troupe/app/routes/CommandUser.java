@@ -1,8 +1,6 @@
 package dev.troupe.app.routes;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
@@ -57,13 +55,7 @@ public final class CommandUser {
 
   private static Optional<String> setting(Path file) {
     try {
-      Config config =
-          ConfigFiles.parseIfThere(file)
-              .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
-      return Optional.of(SETTING)
-          .filter(config::hasPath)
-          .map(config::getString)
-          .filter(it -> !it.isEmpty());
+      return ConfigFiles.text(ConfigFiles.resolveOwn(ConfigFiles.parseIfThere(file)), SETTING);
     } catch (ConfigException beingEdited) { // a running node is not to become unreachable by that
       return Optional.empty();
     }

@@ -3,7 +3,6 @@ package dev.troupe.app.routes;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.place.Place;
 import dev.troupe.net.peer.AllowedAccounts;
@@ -47,8 +46,7 @@ public final class NodeAccounts {
   private static AllowedAccounts listedIn(Path file) {
     try {
       Config settings = ConfigFiles.parseIfThere(file);
-      return AllowedAccounts.of(
-          settings.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)));
+      return AllowedAccounts.of(ConfigFiles.resolveOwn(settings));
     } catch (ConfigException beingEdited) {
       return AllowedAccounts.OWN;
     }

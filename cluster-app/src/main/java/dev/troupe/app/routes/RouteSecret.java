@@ -2,11 +2,11 @@ package dev.troupe.app.routes;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -32,8 +32,7 @@ public record RouteSecret(Path data, String role) {
     new SecureRandom().nextBytes(drawn);
     String secret = HexFormat.of().formatHex(drawn);
     delete();
-    var ownerOnly = PosixFilePermissions.fromString("rw-------");
-    Files.createFile(file(), PosixFilePermissions.asFileAttribute(ownerOnly));
+    Files.createFile(file(), Disk.mode("rw-------"));
     Files.writeString(file(), secret);
     return secret;
   }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -211,8 +210,7 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
   private static void write(Path folder, String name, String text) throws IOException {
     Path file = PrivateFolder.create(folder).resolve(name);
     try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.createFile(file, Disk.mode("rw-------"));
     } catch (UnsupportedOperationException noPermissions) {
       Files.createFile(file);
     }

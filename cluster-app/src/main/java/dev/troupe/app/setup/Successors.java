@@ -59,7 +59,7 @@ public record Successors(ClusterFolders folders, String old, String host) {
   }
 
   private Optional<String> pending() throws IOException {
-    List<String> lines = Files.exists(note()) ? Files.readAllLines(note()) : List.of();
+    List<String> lines = Disk.lines(note());
     return lines.size() == 2 && lines.get(0).equals(host)
         ? Optional.of(lines.get(1))
         : Optional.empty();

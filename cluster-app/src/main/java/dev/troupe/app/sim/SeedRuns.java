@@ -2,6 +2,7 @@ package dev.troupe.app.sim;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.app.process.ShutdownHooks;
 import dev.troupe.testkit.sim.Coverage;
 import dev.troupe.testkit.sim.SimReport;
 import dev.troupe.testkit.sim.Simulation;
@@ -64,16 +65,7 @@ public final class SeedRuns<C extends Coverage<C>> {
       return ExitCode.OK;
     } finally {
       over = true;
-      removeHook(stopped);
-    }
-  }
-
-  private static void removeHook(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException ending) {
-      // It runs already, as the user has stopped the command.
-      return;
+      ShutdownHooks.callOff(stopped);
     }
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
@@ -152,7 +151,7 @@ public final class NodeFile {
    */
   private static Config section(Path file) {
     Config own = ConfigFiles.parse(file);
-    Config resolved = own.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+    Config resolved = ConfigFiles.resolveOwn(own);
     if (!resolved.isResolved()) {
       resolved = own.withFallback(ConfigFactory.defaultReference()).resolve();
     }
@@ -183,7 +182,10 @@ public final class NodeFile {
       }
     }
     return new KnownCluster(
-        data, List.of(here), elsewhere, text("redis-password-file").map(Path::of));
+        data,
+        List.of(here),
+        elsewhere,
+        ConfigFiles.text(node, "redis-password-file").map(Path::of));
   }
 
   private Set<String> members() {
@@ -207,19 +209,13 @@ public final class NodeFile {
 
   /** Where programs on this machine find its Redis port and its data lane. */
   private String host(String name) {
-    return text("host")
+    return ConfigFiles.text(node, "host")
         .filter(host -> !ANY_HOST.contains(host))
         .orElseGet(
             () ->
                 FoundPlace.hasSeeds(node)
                     ? Place.LOOPBACK
                     : node.getString("members." + name + ".host"));
-  }
-
-  private Optional<String> text(String key) {
-    return node.hasPath(key)
-        ? Optional.of(node.getString(key)).filter(text -> !text.isEmpty())
-        : Optional.empty();
   }
 
   private boolean isNumber(String key) {

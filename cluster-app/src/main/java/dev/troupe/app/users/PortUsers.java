@@ -7,7 +7,6 @@ import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,9 +66,7 @@ final class PortUsers {
       // Disk.replace keeps the permissions of its draft.
       Path draft = Disk.createFolders(data).resolve(file.getFileName() + ".new");
       Files.deleteIfExists(draft);
-      Files.createFile(
-          draft,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.createFile(draft, Disk.mode("rw-------"));
       Disk.replace(file, credential.text() + "\n");
     } catch (IOException e) {
       LOG.warn("cannot write {}: {}", file, e.toString());

@@ -2,6 +2,7 @@ package dev.troupe.app.zk;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.zookeeper.backup.Backup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** A backup under a temporary name, which only its owner may read. It goes unless it is kept. */
@@ -54,10 +54,7 @@ public final class Draft implements AutoCloseable {
     try (FileChannel bytes = FileChannel.open(file, StandardOpenOption.WRITE)) {
       bytes.force(true);
     }
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel names = FileChannel.open(file.getParent())) {
-      names.force(true);
-    }
+    Disk.rename(file, target);
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.function.IOSupplier;
 
 /** ZooKeeper's routes at the HTTP port of one node. */
 public final class ZkAdmin {
@@ -91,14 +92,10 @@ public final class ZkAdmin {
     return http.getInputStream();
   }
 
-  private interface Question<T> {
-    T ask() throws IOException;
-  }
-
   /** Tells the node's failures from those of the file that is written. */
-  private <T> T ask(Question<T> question) {
+  private <T> T ask(IOSupplier<T> question) {
     try {
-      return question.ask();
+      return question.get();
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.DEGRADED, node.name() + " has not answered in full: " + e.getMessage(), e);

@@ -3,6 +3,7 @@ package dev.troupe.app.zk;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.OwnThread;
+import dev.troupe.app.process.ShutdownHooks;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.SessionState;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
@@ -143,11 +144,8 @@ public final class ZkConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(onCtrlC);
-    } catch (IllegalStateException shuttingDown) {
-      return; // the hook is at it
+    if (ShutdownHooks.callOff(onCtrlC)) {
+      client.close();
     }
-    client.close();
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.aurora.DatabaseFile;
 import dev.troupe.app.aurora.SqlClient;
 import dev.troupe.app.aurora.SqlText;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.disk.TextFiles;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.json.Json;
@@ -19,7 +20,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -153,10 +153,7 @@ final class SqlCommand extends ClusterCommand {
     try (FileChannel out = FileChannel.open(draft, StandardOpenOption.WRITE)) {
       long bytes = client.save(Channels.newOutputStream(out));
       out.force(true);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel names = FileChannel.open(file.getParent())) {
-        names.force(true);
-      }
+      Disk.rename(draft, file);
       return moved(name, bytes, "exported");
     } finally {
       Files.deleteIfExists(draft);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IOConsumer;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -106,12 +107,12 @@ public final class GfsBackup implements FileService {
     return moved == null ? List.of() : moved.paths();
   }
 
-  private void list(String folder, MovedFiles.Visitor visitor) throws IOException {
+  private void list(String folder, IOConsumer<FileStatus> visitor) throws IOException {
     List<FileStatus> page = page(folder, "");
     while (!page.isEmpty()) {
       for (FileStatus file : page) {
         if (!isScratch(file.path().substring(root.length()))) {
-          visitor.visit(file);
+          visitor.accept(file);
           if (file.kind() == FileKind.FOLDER) {
             list(file.path(), visitor);
           }

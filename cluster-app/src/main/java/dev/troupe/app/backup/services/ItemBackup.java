@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * The items of the chains, in one gzip file: a magic number, the time, each page of a node's route
@@ -41,10 +42,6 @@ final class ItemBackup implements ServiceBackup.Data {
 
   /** How long a request is repeated; it outlasts the pause after a failure. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
-
-  private interface Pages {
-    void accept(byte[] page) throws IOException;
-  }
 
   private final Path file;
   private final Screen screen;
@@ -122,7 +119,7 @@ final class ItemBackup implements ServiceBackup.Data {
     return report(taken, bytes);
   }
 
-  private Instant read(Pages pages) throws IOException {
+  private Instant read(IOConsumer<byte[]> pages) throws IOException {
     try (DataInputStream in = new DataInputStream(GzipFile.open(file))) {
       if (in.readLong() != MAGIC) {
         throw new IOException("no backup of items, or one of a later version");

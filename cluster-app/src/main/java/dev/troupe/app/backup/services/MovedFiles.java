@@ -8,18 +8,16 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * The files that a backup without a snapshot has missed, because they were renamed into folders
  * that it had passed. A file keeps its id when it moves, so listings before and after tell them.
  */
 final class MovedFiles {
-  interface Visitor {
-    void visit(FileStatus file) throws IOException;
-  }
 
   interface Listing {
-    void forEach(Visitor visitor) throws IOException;
+    void forEach(IOConsumer<FileStatus> visitor) throws IOException;
   }
 
   private final Listing live;

@@ -1,6 +1,7 @@
 package dev.troupe.app.mapreduce.cli;
 
 import dev.troupe.app.OwnThread;
+import dev.troupe.app.process.ShutdownHooks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -77,19 +78,9 @@ final class JobGuard implements AutoCloseable {
   @Override
   public void close() {
     accepted.completeExceptionally(new IllegalStateException("the job was not accepted"));
-    if (!callOff(hook)) {
+    if (!ShutdownHooks.callOff(hook)) {
       // The hook needs the command's client. The JVM halts in any case when its hooks have ended.
       ended.join();
-    }
-  }
-
-  /** Removes a shutdown hook; false if Ctrl-C has come already. */
-  static boolean callOff(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-      return true;
-    } catch (IllegalStateException shuttingDown) {
-      return false;
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.app.mapreduce.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.app.disk.Disk;
 import dev.troupe.net.Hashes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,16 +53,11 @@ record Fingerprint(Kind kind, Path path, String hash) {
   }
 
   private static List<Path> sourcesIn(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> file.toString().endsWith(".java"))
-          .filter(file -> !file.getFileName().toString().startsWith(".")) // an editor's lock
-          .sorted()
-          .toList();
-    }
+    return Disk.list(folder).stream()
+        .filter(file -> file.toString().endsWith(".java"))
+        .filter(file -> !file.getFileName().toString().startsWith(".")) // an editor's lock
+        .sorted()
+        .toList();
   }
 
   /** A copy can keep a file's size and date, but not the time at which its inode has changed. */

@@ -3,7 +3,6 @@ package dev.troupe.app.node.formation;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.settings.Seeds;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
@@ -29,7 +28,7 @@ final class RememberedVoters {
     file = data.resolve("voters");
     heading = "# learnt from " + seeds.words();
     try {
-      List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+      List<String> lines = Disk.lines(file);
       if (lines.indexOf(heading) == 0) {
         addresses.addAll(lines.subList(1, lines.size()));
       }

@@ -33,9 +33,7 @@ final class VoterIds {
   VoterIds(Path data) {
     file = data.resolve("voter-ids");
     try {
-      if (Files.exists(file)) {
-        known.addAll(Files.readAllLines(file));
-      }
+      known.addAll(Disk.lines(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -3,7 +3,6 @@ package dev.troupe.app.node.store;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.raft.Configuration;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -26,9 +25,7 @@ final class FormerVoters {
   FormerVoters(Path data) {
     file = data.resolve("store.former");
     try {
-      if (Files.exists(file)) {
-        former.addAll(Files.readAllLines(file));
-      }
+      former.addAll(Disk.lines(file));
     } catch (IOException e) {
       LOG.warn("cannot read {}", file, e);
     }
