@@ -1,5 +1,6 @@
 package dev.troupe.app.audit;
 
+import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.audit.Action;
@@ -52,13 +53,7 @@ public final class AuditLog implements Extension {
   record Page(String lines, long file, long offset, boolean more, String problem)
       implements KryoMessage {}
 
-  private static final ExtensionId<AuditLog> ID =
-      new ExtensionId<>() {
-        @Override
-        public AuditLog createExtension(ActorSystem<?> system) {
-          return new AuditLog();
-        }
-      };
+  private static final ExtensionId<AuditLog> ID = new NodeExtensionId<>(system -> new AuditLog());
 
   private final Map<String, AuditWriter> writers = new ConcurrentHashMap<>();
 

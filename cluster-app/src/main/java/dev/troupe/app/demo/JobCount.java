@@ -36,7 +36,7 @@ import org.apache.pekko.util.ByteString;
  * reduce, and one node is killed in each of the two phases: first the one with the master and the
  * coordinator.
  */
-final class JobCount {
+record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) {
 
   private static final String INPUT = "/demo/text";
   private static final String OUTPUT = "/demo/words";
@@ -48,21 +48,6 @@ final class JobCount {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration TICK = Duration.ofMillis(50);
   private static final double MEGA = 1e6;
-
-  private final LocalCluster cluster;
-  private final WordText text;
-  private final int rounds;
-  private final Screen screen;
-
-  /**
-   * @param rounds how often the text is written, one copy behind the other
-   */
-  JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) {
-    this.cluster = cluster;
-    this.text = text;
-    this.rounds = rounds;
-    this.screen = screen;
-  }
 
   /** The result, as its files have it. */
   List<byte[]> run() {

@@ -29,7 +29,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Brings files of GFS to this machine. */
-public final class Download {
+public record Download(GfsConnection connection) {
 
   /** One file to copy, or a folder to make. */
   public record Step(FileStatus from, Path to) {
@@ -41,13 +41,6 @@ public final class Download {
 
   /** Longer than a client takes to give up one silent replica and read the next. */
   private static final Duration SILENCE = Duration.ofSeconds(7);
-
-  private final GfsConnection connection;
-
-  /** Downloads from this file system. */
-  public Download(GfsConnection connection) {
-    this.connection = connection;
-  }
 
   /**
    * What there is to do.

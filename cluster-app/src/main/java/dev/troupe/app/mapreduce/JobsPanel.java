@@ -22,15 +22,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** The data of the page's tab Jobs. */
-public final class JobsPanel {
+public record JobsPanel(MapReduceNode node) {
 
   private static final int MAX_JOBS = 200;
-
-  private final MapReduceNode node;
-
-  private JobsPanel(MapReduceNode node) {
-    this.node = node;
-  }
 
   static Panel of(MapReduceNode node) {
     JobsPanel jobs = new JobsPanel(node);

@@ -5,66 +5,39 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
+import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
+import org.apache.pekko.cluster.ClusterEvent.ReachabilityEvent;
+import org.apache.pekko.cluster.ClusterEvent.ReachableMember;
+import org.apache.pekko.cluster.ClusterEvent.UnreachableMember;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 
 /** The ActorSystem's first actor: tells the log how the cluster changes. */
-final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
-
-  sealed interface Command {}
-
-  /** The cluster's view of a member has changed. */
-  record MemberChanged(ClusterEvent.MemberEvent event) implements Command {}
-
-  /** A member answers no heartbeats, or does again. */
-  record ReachabilityChanged(ClusterEvent.ReachabilityEvent event) implements Command {}
-
-  static Behavior<Command> create() {
+final class NodeGuardian extends AbstractBehavior<ClusterDomainEvent> {
+  static Behavior<ClusterDomainEvent> create() {
     return Behaviors.setup(NodeGuardian::new);
   }
 
-  private NodeGuardian(ActorContext<Command> context) {
+  private NodeGuardian(ActorContext<ClusterDomainEvent> context) {
     super(context);
-    Cluster cluster = Cluster.get(context.getSystem());
-    cluster
-        .subscriptions()
-        .tell(
-            Subscribe.create(
-                context.messageAdapter(ClusterEvent.MemberEvent.class, MemberChanged::new),
-                ClusterEvent.MemberEvent.class));
-    cluster
-        .subscriptions()
-        .tell(
-            Subscribe.create(
-                context.messageAdapter(
-                    ClusterEvent.ReachabilityEvent.class, ReachabilityChanged::new),
-                ClusterEvent.ReachabilityEvent.class));
+    var subscriptions = Cluster.get(context.getSystem()).subscriptions();
+    subscriptions.tell(Subscribe.create(context.getSelf().narrow(), MemberEvent.class));
+    subscriptions.tell(Subscribe.create(context.getSelf().narrow(), ReachabilityEvent.class));
   }
 
   @Override
-  public Receive<Command> createReceive() {
+  public Receive<ClusterDomainEvent> createReceive() {
     return newReceiveBuilder()
-        .onMessage(MemberChanged.class, this::onMemberChanged)
-        .onMessage(ReachabilityChanged.class, this::onReachabilityChanged)
+        .onMessage(MemberEvent.class, event -> log(event.member(), event.member().status()))
+        .onMessage(UnreachableMember.class, event -> log(event.member(), "lost"))
+        .onMessage(ReachableMember.class, event -> log(event.member(), "back"))
         .build();
   }
 
-  private Behavior<Command> onMemberChanged(MemberChanged message) {
-    getContext()
-        .getLog()
-        .info(
-            "member {} is {}",
-            message.event().member().address(),
-            message.event().member().status());
-    return this;
-  }
-
-  private Behavior<Command> onReachabilityChanged(ReachabilityChanged message) {
-    boolean lost = message.event() instanceof ClusterEvent.UnreachableMember;
-    getContext()
-        .getLog()
-        .info("member {} is {}", message.event().member().address(), lost ? "lost" : "back");
+  private Behavior<ClusterDomainEvent> log(Member member, Object state) {
+    getContext().getLog().info("member {} is {}", member.address(), state);
     return this;
   }
 }

@@ -57,8 +57,7 @@ public final class NodeSystem {
       Config config, NodeSettings settings, int generation, PlayedServices.Factory factory)
       throws Exception {
     UserFiles.markIfJournalIsNew(settings.data());
-    ActorSystem<NodeGuardian.Command> system =
-        ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
+    ActorSystem<?> system = ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();
     PlayedServices services = null;
     ClusterVersion version = null;

@@ -1,13 +1,12 @@
 package dev.troupe.app.zookeeper;
 
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.ServerReport;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /** What a node's member of ZooKeeper measures. The node asks for its status before each scrape. */
@@ -28,48 +27,33 @@ final class ZooKeeperMeters {
   }
 
   void bindTo(MeterRegistry to) {
-    flag(
-        to,
+    var raft = new Meters<>(to, PREFIX, member);
+    raft.gauge(
         "leader",
         "1 on the node that leads ZooKeeper's group",
-        raft -> raft.role() == RaftStatus.RoleName.LEADER);
-    Gauge.builder(PREFIX + "term", () -> member.get().map(RaftStatus::term).orElse(0L))
-        .description("The term of ZooKeeper's group; it rises with each election")
-        .register(to);
-    gauge(to, "zxid", "The last transaction in this member's tree", ServerReport::zxid);
-    gauge(to, "znodes", "Znodes in the tree", ServerReport::znodes);
-    gauge(to, "ephemerals", "Znodes that end with their sessions", ServerReport::ephemerals);
-    gauge(to, "tree.bytes", "Heap that the znodes take", ServerReport::treeBytes);
-    Gauge.builder(PREFIX + "tree.max.bytes", () -> maxTreeBytes)
-        .description("Heap that the znodes may take")
-        .register(to);
-    gauge(to, "connections", "Clients at this node's port", ServerReport::connections);
-    gauge(to, "watches", "Watches of this node's clients", ServerReport::watches);
-    gauge(to, "requests.outstanding", "Requests without a reply", ServerReport::outstanding);
-    count(to, "packets.received", "Requests of clients", it -> it.packets().received());
-    count(to, "packets.sent", "Replies and watch events", it -> it.packets().sent());
-    count(to, "quota.exceeded", "Writes beyond a soft quota", ServerReport::overQuota);
+        it -> it.filter(own -> own.role() == RaftStatus.RoleName.LEADER).isPresent() ? 1 : 0);
+    raft.gauge(
+        "term",
+        "The term of ZooKeeper's group; it rises with each election",
+        it -> it.map(RaftStatus::term).orElse(0L));
+    var meters = new Meters<>(to, PREFIX, () -> last);
+    meters.gauge("zxid", "The last transaction in this member's tree", orZero(ServerReport::zxid));
+    meters.gauge("znodes", "Znodes in the tree", orZero(ServerReport::znodes));
+    meters.gauge(
+        "ephemerals", "Znodes that end with their sessions", orZero(ServerReport::ephemerals));
+    meters.gauge("tree.bytes", "Heap that the znodes take", orZero(ServerReport::treeBytes));
+    meters.gauge("tree.max.bytes", "Heap that the znodes may take", any -> maxTreeBytes);
+    meters.gauge("connections", "Clients at this node's port", orZero(ServerReport::connections));
+    meters.gauge("watches", "Watches of this node's clients", orZero(ServerReport::watches));
+    meters.gauge(
+        "requests.outstanding", "Requests without a reply", orZero(ServerReport::outstanding));
+    meters.count("packets.received", "Requests of clients", orZero(it -> it.packets().received()));
+    meters.count("packets.sent", "Replies and watch events", orZero(it -> it.packets().sent()));
+    meters.count("quota.exceeded", "Writes beyond a soft quota", orZero(ServerReport::overQuota));
   }
 
-  private void flag(MeterRegistry to, String name, String meaning, Predicate<RaftStatus> holds) {
-    Gauge.builder(PREFIX + name, () -> member.get().filter(holds).isPresent() ? 1 : 0)
-        .description(meaning)
-        .register(to);
-  }
-
-  private void gauge(
-      MeterRegistry to, String name, String meaning, ToLongFunction<ServerReport> number) {
-    Gauge.builder(PREFIX + name, this, of -> of.value(number)).description(meaning).register(to);
-  }
-
-  private void count(
-      MeterRegistry to, String name, String meaning, ToLongFunction<ServerReport> number) {
-    FunctionCounter.builder(PREFIX + name, this, of -> of.value(number))
-        .description(meaning)
-        .register(to);
-  }
-
-  private long value(ToLongFunction<ServerReport> number) {
-    return last.map(number::applyAsLong).orElse(0L);
+  private static ToDoubleFunction<Optional<ServerReport>> orZero(
+      ToLongFunction<ServerReport> number) {
+    return report -> report.map(number::applyAsLong).orElse(0L);
   }
 }

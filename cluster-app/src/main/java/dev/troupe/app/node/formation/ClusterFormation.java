@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -125,23 +126,33 @@ public final class ClusterFormation extends AbstractBehavior<Object> {
       NonVoterJoin.start(system, settings);
       return;
     }
+    ActorRef<Object> actor =
+        spawn(
+            system,
+            (context, timers) ->
+                new ClusterFormation(context, timers, NodeClock.system(), settings));
+    // Here rather than by the actor, which would come to it at some time.
+    system.eventStream().tell(new EventStream.Subscribe<>(RaftNotice.class, actor.narrow()));
+
+    Cluster.get(system).subscriptions().tell(Subscribe.create(actor.narrow(), MemberEvent.class));
+  }
+
+  /** Starts the actor of {@link #NAME}, of either kind of node, and lets it hear of quarantines. */
+  static ActorRef<Object> spawn(
+      ActorSystem<?> system,
+      BiFunction<ActorContext<Object>, TimerScheduler<Object>, Behavior<Object>> create) {
     Behavior<Object> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> new ClusterFormation(context, timers, NodeClock.system(), settings)));
+        Behaviors.setup(context -> Behaviors.withTimers(timers -> create.apply(context, timers)));
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
             NAME,
             Props.empty());
-    // Here rather than by the actor, which would come to it at some time.
-    system.eventStream().tell(new EventStream.Subscribe<>(RaftNotice.class, actor.narrow()));
     system
         .eventStream()
         .tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, actor.narrow()));
     system.eventStream().tell(new EventStream.Subscribe<>(QuarantinedEvent.class, actor.narrow()));
-    Cluster.get(system).subscriptions().tell(Subscribe.create(actor.narrow(), MemberEvent.class));
+    return actor;
   }
 
   @Override

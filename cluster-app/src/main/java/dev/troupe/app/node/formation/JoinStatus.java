@@ -2,6 +2,7 @@ package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.raft.RaftStatus;
 import java.time.Duration;
 import java.util.List;
@@ -18,12 +19,7 @@ public final class JoinStatus implements Extension, NodeService.Running {
   public static final String NAME = "cluster";
 
   private static final ExtensionId<JoinStatus> ID =
-      new ExtensionId<>() {
-        @Override
-        public JoinStatus createExtension(ActorSystem<?> system) {
-          return new JoinStatus();
-        }
-      };
+      new NodeExtensionId<>(system -> new JoinStatus());
 
   private final AtomicReference<Optional<String>> problem =
       new AtomicReference<>(Optional.of("asks its seeds"));

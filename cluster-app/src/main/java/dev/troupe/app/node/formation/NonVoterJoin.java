@@ -15,12 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -89,22 +85,10 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
         Optional.of(settings.data())
             .filter(data -> mayHoldKeys || settings.roles().contains(ServiceSpecs.mastersRole()))
             .map(VoterIds::new);
-    Behavior<Object> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers ->
-                        new NonVoterJoin(
-                            context, timers, NodeClock.system(), settings, lookup, own)));
-    ActorRef<Object> actor =
-        system.systemActorOf(
-            Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
-            ClusterFormation.NAME,
-            Props.empty());
-    system
-        .eventStream()
-        .tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, actor.narrow()));
-    system.eventStream().tell(new EventStream.Subscribe<>(QuarantinedEvent.class, actor.narrow()));
+    ClusterFormation.spawn(
+        system,
+        (context, timers) ->
+            new NonVoterJoin(context, timers, NodeClock.system(), settings, lookup, own));
   }
 
   @Override

@@ -11,34 +11,18 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * Hears what this node's members of groups tell, remembers when each of them last changed, and
  * counts the roles that they take. What it knows is outside of it, so that it loses nothing but the
  * one notice at which it failed.
  */
-public final class RaftWatcher extends AbstractBehavior<RaftNotice> {
+public final class RaftWatcher {
 
   private static final String NAME = "raft-watcher";
 
-  private final ConcurrentMap<String, LastChanges> changes;
-  private final MeterRegistry registry;
-  private final InstantSource clock;
-
-  private RaftWatcher(
-      ActorContext<RaftNotice> context,
-      ConcurrentMap<String, LastChanges> changes,
-      MeterRegistry registry,
-      InstantSource clock) {
-    super(context);
-    this.changes = changes;
-    this.registry = registry;
-    this.clock = clock;
-  }
+  private RaftWatcher() {}
 
   /**
    * Starts the one of an ActorSystem and subscribes it; it misses nothing of members that are
@@ -52,7 +36,7 @@ public final class RaftWatcher extends AbstractBehavior<RaftNotice> {
       ActorSystem<?> system, MeterRegistry registry, InstantSource clock) {
     ConcurrentMap<String, LastChanges> changes = new ConcurrentHashMap<>();
     Behavior<RaftNotice> watcher =
-        Behaviors.setup(context -> new RaftWatcher(context, changes, registry, clock));
+        Behaviors.receiveMessage(notice -> onNotice(notice, changes, registry, clock));
     ActorRef<RaftNotice> ref =
         system.systemActorOf(
             Behaviors.supervise(watcher).onFailure(SupervisorStrategy.restart()),
@@ -63,12 +47,11 @@ public final class RaftWatcher extends AbstractBehavior<RaftNotice> {
     return changes;
   }
 
-  @Override
-  public Receive<RaftNotice> createReceive() {
-    return newReceiveBuilder().onAnyMessage(this::onNotice).build();
-  }
-
-  private Behavior<RaftNotice> onNotice(RaftNotice notice) {
+  private static Behavior<RaftNotice> onNotice(
+      RaftNotice notice,
+      ConcurrentMap<String, LastChanges> changes,
+      MeterRegistry registry,
+      InstantSource clock) {
     LastChanges before = changes.getOrDefault(notice.group(), LastChanges.NONE);
     LastChanges after = before.after(notice, clock.instant());
     changes.put(notice.group(), after);
@@ -76,6 +59,6 @@ public final class RaftWatcher extends AbstractBehavior<RaftNotice> {
       RoleChanges.begin(registry, taken.group(), taken.member());
       RoleChanges.of(registry, taken.group(), taken.member(), taken.role()).increment();
     }
-    return this;
+    return Behaviors.same();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.node.health.StatusExchange.Told;
 import dev.troupe.app.place.RestoreMark;
+import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
@@ -31,13 +32,7 @@ public final class RestoreKeeper implements Extension {
   private static final Duration CHECK = Duration.ofMillis(500);
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  private static final ExtensionId<RestoreKeeper> ID =
-      new ExtensionId<>() {
-        @Override
-        public RestoreKeeper createExtension(ActorSystem<?> system) {
-          return new RestoreKeeper(system);
-        }
-      };
+  private static final ExtensionId<RestoreKeeper> ID = new NodeExtensionId<>(RestoreKeeper::new);
 
   /** Is answered with the mark that the node has on its disk afterwards. */
   public record Keep(String mark, ActorRef<Told> replyTo) implements KryoMessage {}

@@ -32,10 +32,7 @@ record AuditRoutes(RunningNode node, NodeStatuses others) {
   private static final int MAX_BYTES = 64 << 10;
 
   NodeService.Route route() {
-    LongCalls calls =
-        new LongCalls(node.system(), node.settings().data(), AuditLog.NAME, false, failure -> 500);
-    node.system().classicSystem().registerOnTermination(calls::close);
-    return calls
+    return LongCalls.ofNode(node, AuditLog.NAME, failure -> 500)
         .route(Map.of(AuditClient.READ, this::read, AuditClient.REPORT, this::report))
         .permitting(
             (user, request) ->

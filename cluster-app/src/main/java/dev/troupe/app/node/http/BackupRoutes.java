@@ -32,10 +32,8 @@ final class BackupRoutes {
         .baseUnit("seconds")
         .description("When the last good `backup --all` that reached this node ended; since 1970")
         .register(node.metrics().registry());
-    LongCalls calls =
-        new LongCalls(node.system(), node.settings().data(), LastBackup.NAME, false, e -> 500);
-    node.system().classicSystem().registerOnTermination(calls::close);
-    return calls.route(Map.of(LastBackup.DONE, routes::note));
+    return LongCalls.ofNode(node, LastBackup.NAME, e -> 500)
+        .route(Map.of(LastBackup.DONE, routes::note));
   }
 
   private synchronized void note(LongCalls.Call call) throws IOException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.services.RunningNode;
 import dev.troupe.app.routes.RouteSecret;
 import dev.troupe.net.audit.Origin;
 import dev.troupe.net.users.Login;
@@ -76,16 +77,7 @@ public final class LongCalls implements AutoCloseable {
    * @param statusOf gives the HTTP status of the service's own failures, and 500 for any other
    */
   public LongCalls(NodeContext node, String role, boolean open, ToIntFunction<Exception> statusOf) {
-    this(node.system(), node.settings().data(), role, open, statusOf);
-  }
-
-  LongCalls(
-      ActorSystem<?> system,
-      Path data,
-      String role,
-      boolean open,
-      ToIntFunction<Exception> statusOf) {
-    this(system, data, role, open, statusOf, MAX_CALLS);
+    this(node.system(), node.settings().data(), role, open, statusOf, MAX_CALLS);
   }
 
   /** With another limit on the calls under way. */
@@ -103,6 +95,14 @@ public final class LongCalls implements AutoCloseable {
     this.statusOf = statusOf;
     this.threads =
         Executors.newCachedThreadPool(new DefaultThreadFactory("troupe-" + role + "-call", true));
+  }
+
+  /** Calls of the node itself, which need its secret or a user, and end with its ActorSystem. */
+  static LongCalls ofNode(RunningNode node, String name, ToIntFunction<Exception> statusOf) {
+    var calls =
+        new LongCalls(node.system(), node.settings().data(), name, false, statusOf, MAX_CALLS);
+    node.system().classicSystem().registerOnTermination(calls::close);
+    return calls;
   }
 
   /** The route of these paths. */

@@ -13,6 +13,7 @@ import dev.troupe.app.node.membership.Retirement;
 import dev.troupe.app.node.settings.Member;
 import dev.troupe.app.status.ClusterView;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.net.Failures;
 import dev.troupe.net.audit.Audit;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.raft.GroupAdmin;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -250,10 +250,7 @@ public final class MembersHttp {
   }
 
   private static HttpResponse failed(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = Failures.cause(failure);
     if (cause instanceof TimeoutException) {
       return error(
           StatusCodes.GATEWAY_TIMEOUT, "no answer of the leader in time; the change may go on");

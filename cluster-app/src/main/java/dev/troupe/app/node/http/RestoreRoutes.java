@@ -30,10 +30,8 @@ record RestoreRoutes(RunningNode node, NodeStatuses others) {
 
   NodeService.Route route() {
     Users.get(node.system()).gate().setKeeper(mark -> offer(mark, /* storeOnly= */ true));
-    LongCalls calls =
-        new LongCalls(node.system(), node.settings().data(), RestoreMark.FIELD, false, e -> 503);
-    node.system().classicSystem().registerOnTermination(calls::close);
-    return calls.route(Map.of(RestoreMark.PATH, this::serve));
+    return LongCalls.ofNode(node, RestoreMark.FIELD, e -> 503)
+        .route(Map.of(RestoreMark.PATH, this::serve));
   }
 
   private void serve(LongCalls.Call call) throws IOException {

@@ -29,21 +29,19 @@ record UserRoutes(RunningNode node, NodeStatuses others, ClusterUsers users) {
   private static final String SILENT = " does not answer";
 
   NodeService.Route route() {
-    LongCalls calls =
-        new LongCalls(
-            node.system(), node.settings().data(), UsersClient.NAME, false, UserRoutes::statusOf);
-    node.system().classicSystem().registerOnTermination(calls::close);
-    return calls.route(
-        Map.of(
-            "/users/list",
-            call -> call.answer(call.await(atVoter().list())),
-            "/users/state",
-            call ->
-                call.answer(call.await(atVoter().live(node.settings().tls().map(TlsFiles::ca)))),
-            "/users/admin",
-            call -> call.answer(true),
-            CHANGE,
-            this::change));
+    return LongCalls.ofNode(node, UsersClient.NAME, UserRoutes::statusOf)
+        .route(
+            Map.of(
+                "/users/list",
+                call -> call.answer(call.await(atVoter().list())),
+                "/users/state",
+                call ->
+                    call.answer(
+                        call.await(atVoter().live(node.settings().tls().map(TlsFiles::ca)))),
+                "/users/admin",
+                call -> call.answer(true),
+                CHANGE,
+                this::change));
   }
 
   private static int statusOf(Exception failure) {

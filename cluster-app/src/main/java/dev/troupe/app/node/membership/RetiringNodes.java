@@ -1,5 +1,6 @@
 package dev.troupe.app.node.membership;
 
+import dev.troupe.cluster.NodeExtensionId;
 import java.util.Collection;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -12,12 +13,7 @@ import org.apache.pekko.actor.typed.ExtensionId;
  */
 public final class RetiringNodes implements Extension {
   private static final ExtensionId<RetiringNodes> ID =
-      new ExtensionId<>() {
-        @Override
-        public RetiringNodes createExtension(ActorSystem<?> system) {
-          return new RetiringNodes();
-        }
-      };
+      new NodeExtensionId<>(system -> new RetiringNodes());
 
   private volatile Set<String> names = Set.of();
 

@@ -5,6 +5,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.node.membership.RoleGroup;
 import dev.troupe.app.node.membership.RoleVoters;
+import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.typed.RaftBehavior;
 import dev.troupe.raft.typed.RaftRef;
@@ -23,13 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** This voter's member of the group with the list of users. It starts with the first user. */
 final class UserGroup implements Extension, NodeService.Running {
-  private static final ExtensionId<UserGroup> ID =
-      new ExtensionId<>() {
-        @Override
-        public UserGroup createExtension(ActorSystem<?> system) {
-          return new UserGroup(system);
-        }
-      };
+  private static final ExtensionId<UserGroup> ID = new NodeExtensionId<>(UserGroup::new);
 
   private final ActorSystem<?> system;
   private final CompletableFuture<NodeContext> node = new CompletableFuture<>();

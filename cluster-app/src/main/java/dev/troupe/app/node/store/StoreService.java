@@ -1,6 +1,7 @@
 package dev.troupe.app.node.store;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
@@ -15,7 +16,6 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.shards.StoreNode;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
@@ -162,18 +162,17 @@ public final class StoreService implements NodeService {
           .description("Bytes of the client's unanswered calls")
           .tag("group", store)
           .register(registry);
-      Gauge.builder(
-              "troupe.shards.transfers",
-              this.store,
-              of -> of.client().placement().transfers().size())
-          .description("Shards that still have to move to another group")
-          .register(registry);
-      FunctionCounter.builder("troupe.store.refusals", this.store, StoreNode::refusals)
-          .description("Commands that this node has refused for a limit")
-          .register(registry);
-      Gauge.builder("troupe.shards.moves", this.store, of -> of.client().hosting().moving().size())
-          .description("Groups whose members still have to move to other nodes")
-          .register(registry);
+      var meters = new Meters<>(registry, "troupe.", () -> this.store);
+      meters.gauge(
+          "shards.transfers",
+          "Shards that still have to move to another group",
+          of -> of.client().placement().transfers().size());
+      meters.count(
+          "store.refusals", "Commands that this node has refused for a limit", StoreNode::refusals);
+      meters.gauge(
+          "shards.moves",
+          "Groups whose members still have to move to other nodes",
+          of -> of.client().hosting().moving().size());
       if (host.settings().votes()) {
         RoleChanges.begin(registry, store, host.settings().name());
       }
