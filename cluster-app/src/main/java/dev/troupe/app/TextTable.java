@@ -2,6 +2,7 @@ package dev.troupe.app;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,5 +57,10 @@ public final class TextTable {
                   case "\t" -> "\\\\t";
                   default -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0));
                 });
+  }
+
+  /** Such as {@code 1 row} or {@code 1,200 rows}. */
+  public static String count(long number, String thing) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
   }
 }

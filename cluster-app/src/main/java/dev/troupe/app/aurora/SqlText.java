@@ -87,9 +87,7 @@ public final class SqlText {
   }
 
   private static List<String> cells(JsonNode row) {
-    List<String> cells = new ArrayList<>();
-    row.forEach(value -> cells.add(cell(value)));
-    return cells;
+    return row.valueStream().map(SqlText::cell).toList();
   }
 
   private static String cell(JsonNode value) {

@@ -20,7 +20,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Copies one state of the store into a file, page by page, while clients go on writing. */
+/**
+ * Copies one state of the store into a file, page by page, while clients go on writing.
+ *
+ * @param store answers a command that changes nothing
+ */
 public record Backup(Function<String[], Object> store, Screen screen) {
 
   private static final int ATTEMPTS = 5;

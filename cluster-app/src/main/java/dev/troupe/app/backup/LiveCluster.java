@@ -1,7 +1,5 @@
 package dev.troupe.app.backup;
 
-import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.local.VoterFolder;
 import dev.troupe.app.place.RestoreMark;
@@ -15,7 +13,6 @@ import dev.troupe.app.users.UsersClient;
 import dev.troupe.shards.StoreNode;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +38,7 @@ public record LiveCluster(
   public static LiveCluster ask(KnownCluster known) {
     Set<VoterFolder> voters = new HashSet<>();
     Set<String> roles = new TreeSet<>();
-    List<String> silent = new ArrayList<>();
+
     List<NodeView> nodes = new StatusClient().ask(known);
     for (NodeView node : nodes) {
       node.status().flatMap(VoterFolder::in).ifPresent(voters::add);
@@ -49,9 +46,6 @@ public record LiveCluster(
       node.status()
           .filter(it -> it.path(UsersClient.NAME).asBoolean())
           .ifPresent(it -> roles.add(UsersClient.NAME));
-      if (!node.reachable()) {
-        silent.add(node.place().name());
-      }
     }
     roles.remove("masters"); // their journal has the metadata of the other services
     roles.removeIf(name -> name.matches("(.+-)?tls")); // certificates
@@ -59,15 +53,12 @@ public record LiveCluster(
         .filter(it -> !it.gatewayTo().isEmpty())
         .map(ServiceSpec::role)
         .forEach(roles::remove);
-    if (silent.size() == nodes.size()) {
-      throw new CommandFailure(
-          ExitCode.NOBODY,
-          "no node of the cluster in "
-              + known.data()
-              + " answers; start the nodes, or name another cluster with --data or --config");
+    ClusterView view = new ClusterView(nodes);
+    if (view.silent().size() == nodes.size()) {
+      throw known.nobodyAnswers();
     }
 
-    return new LiveCluster(known, voters, roles, silent, new ClusterView(nodes).restore());
+    return new LiveCluster(known, voters, roles, view.silent(), view.restore());
   }
 
   /** One of which the command knows only the address of a Redis port. */

@@ -90,6 +90,7 @@ final class SharedFiles {
     return false;
   }
 
+  /** In each group the original is the first. */
   void read(IOConsumer<List<List<Entry>>> reader) throws IOException {
     int passes = (2 * shared.length + PER_PASS - 1) / PER_PASS;
     for (int pass = 0; pass < passes; pass++) {

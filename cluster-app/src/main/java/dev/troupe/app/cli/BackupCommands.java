@@ -11,7 +11,6 @@ import dev.troupe.app.backup.FolderSave;
 import dev.troupe.app.backup.FormerFile;
 import dev.troupe.app.backup.Restore;
 import dev.troupe.app.backup.Selection;
-import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.options.BaseCommand;
@@ -27,7 +26,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -126,10 +124,6 @@ final class BackupCommands {
       screen.line("troupe: " + (why.startsWith(what + ":") ? why : what + ": " + why));
     }
 
-    Screen progress() {
-      return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
-    }
-
     /** The file behind any links; a pipe or a device can be neither replaced nor read twice. */
     Path regularFile() throws IOException {
       if (!Files.exists(file)) {
@@ -146,7 +140,7 @@ final class BackupCommands {
 
     Restore checked(Path name, FileChannel channel) {
       try {
-        return new Restore(channel, progress());
+        return new Restore(channel, screen());
       } catch (IOException e) {
         throw new CommandFailure(
             ExitCode.FAILED, name + ": " + e.getMessage() + "; nothing was written", e);
@@ -231,7 +225,7 @@ final class BackupCommands {
       } else if (keep != null && (keep < 1 || !toFolder)) {
         throw CommandFailure.usage("--keep must be at least 1, and needs --all or --only");
       }
-      FolderBackups folder = new FolderBackups(this, progress());
+      FolderBackups folder = new FolderBackups(this, screen());
       if (list) {
         folder.list();
       } else if (verify) {
@@ -243,7 +237,7 @@ final class BackupCommands {
         folder.save(Optional.ofNullable(keep), force);
       } else {
         audit(Action.BACKUP, Map.of("all", false));
-        saveStore(regularFile(), progress());
+        saveStore(regularFile(), screen());
       }
     }
 
@@ -320,7 +314,7 @@ final class BackupCommands {
         audit(Action.RESTORE, Map.of("path", path, "to", to == null ? path : to));
       }
       if (Files.isDirectory(file)) {
-        new FolderBackups(this, progress())
+        new FolderBackups(this, screen())
             .load(
                 Optional.ofNullable(generation),
                 selection,

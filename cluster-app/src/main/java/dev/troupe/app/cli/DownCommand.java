@@ -58,7 +58,7 @@ final class DownCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    TimeLimit.check(timeoutSeconds, 0);
+    Duration limit = TimeLimit.of(timeoutSeconds, 0);
     PrintWriter out = out();
     Optional<KnownCluster> cluster = options.find();
     if (cluster.isEmpty()) {
@@ -75,7 +75,7 @@ final class DownCommand extends BaseCommand {
     Found others = file.isPresent() ? HandStarted.unknownTo(places) : Found.NONE;
     others.here().forEach(node -> places.add(node.place()));
     file.ifPresent(it -> remember(it, others.here()));
-    NodeStopper.Stopped stopped = NodeStopper.stop(places, Duration.ofSeconds(timeoutSeconds));
+    NodeStopper.Stopped stopped = NodeStopper.stop(places, limit);
     if (!stopped.left().isEmpty()) {
       throw new CommandFailure(ExitCode.FAILED, stillAtWork(stopped));
     }

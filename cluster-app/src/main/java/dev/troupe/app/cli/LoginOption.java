@@ -30,7 +30,11 @@ final class LoginOption {
       description = "Also write this file, which the user gives to `troupe login`.")
   private Path file;
 
-  /** The file comes first, so that no secret is lost for a wrong path or a full disk. */
+  /**
+   * The file comes first, so that no secret is lost for a wrong path or a full disk.
+   *
+   * @param change makes the secret valid
+   */
   void around(KnownCluster cluster, Credential user, IORunnable change) throws IOException {
     if (file == null) {
       change.run();

@@ -2,7 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.client.MembersClient;
-import java.util.concurrent.Callable;
+import dev.troupe.app.options.BaseCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -14,7 +14,7 @@ final class MembersCommands {
   private MembersCommands() {}
 
   /** A change of one member. */
-  abstract static class Base implements Callable<Integer> {
+  abstract static class Base extends BaseCommand {
 
     @ParentCommand MembersCommand members;
 

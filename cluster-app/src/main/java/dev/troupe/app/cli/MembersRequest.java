@@ -121,8 +121,6 @@ final class MembersRequest {
   }
 
   static Optional<JsonNode> group(NodeView node) {
-    return node.groups().stream()
-        .filter(group -> group.path("group").asText().equals(ClusterView.STORE))
-        .findFirst();
+    return node.status().flatMap(status -> NodeView.member(status, ClusterView.STORE));
   }
 }

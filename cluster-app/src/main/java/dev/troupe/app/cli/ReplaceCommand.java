@@ -14,7 +14,6 @@ import dev.troupe.app.status.KnownCluster;
 import dev.troupe.app.status.NodeView;
 import dev.troupe.app.status.StatusClient;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,10 +28,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Replaces a voter's machine or disk, and keeps the folders of {@code init} in step. */
 @Command(
@@ -46,8 +43,6 @@ import picocli.CommandLine.Spec;
     })
 final class ReplaceCommand extends MembersCommands.Base {
   private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):([0-9]{1,5})");
-
-  @Spec private CommandSpec spec;
 
   @Parameters(
       index = "1",
@@ -174,9 +169,5 @@ final class ReplaceCommand extends MembersCommands.Base {
 
   private static String bare(String host) {
     return host.replaceAll("^\\[(.*)]$", "$1");
-  }
-
-  private PrintWriter err() {
-    return spec.commandLine().getErr();
   }
 }

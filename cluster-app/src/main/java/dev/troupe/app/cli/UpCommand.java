@@ -128,7 +128,7 @@ final class UpCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    TimeLimit.check(timeoutSeconds, 1);
+    Duration limit = TimeLimit.of(timeoutSeconds, 1);
     if (groups != null && (groups < 1 || groups > Shards.MOST_GROUPS)) {
       throw CommandFailure.usage("--groups must be 1 to " + Shards.MOST_GROUPS + ", not " + groups);
     }
@@ -161,7 +161,7 @@ final class UpCommand extends BaseCommand {
       }
       sayWhoIsLeftOut(file);
       started = cluster.startMissing();
-      Duration limit = Duration.ofSeconds(timeoutSeconds);
+
       if (groups != null) {
         cluster.awaitReady(started, limit, err()::println);
         ShardsCommand.grow(new ShardsClient(cluster.file().voters(), limit), groups, err());

@@ -195,8 +195,7 @@ final class UsersCommand {
   }
 
   private void change(Kind kind, User user) throws IOException {
-    new UsersClient(options.require())
-        .change(new UserChange(kind, List.of(user)), spec.commandLine().getErr()::println);
+    new UsersClient(options.require()).change(new UserChange(kind, List.of(user)), this::note);
   }
 
   private List<User> users() throws IOException {

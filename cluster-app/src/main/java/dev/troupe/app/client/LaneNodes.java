@@ -50,11 +50,7 @@ public final class LaneNodes {
       found.add(new Address(place.name(), place.host(), port, actor));
     }
     if (!answered) {
-      throw new CommandFailure(
-          ExitCode.NOBODY,
-          "no node of the cluster in "
-              + cluster.data()
-              + " answers; start the nodes, or name another cluster with --data or --config");
+      throw cluster.nobodyAnswers();
     }
     if (found.isEmpty()) {
       throw new CommandFailure(

@@ -35,6 +35,8 @@ import org.apache.pekko.util.ByteString;
  * Counts the words of a text with MapReduce over GFS: the text goes into GFS, all nodes map and
  * reduce, and one node is killed in each of the two phases: first the one with the master and the
  * coordinator.
+ *
+ * @param rounds how often the text is written, one copy behind the other
  */
 record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) {
 

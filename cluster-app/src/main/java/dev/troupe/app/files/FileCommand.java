@@ -83,9 +83,9 @@ public abstract class FileCommand extends BaseCommand {
   /** Ends the output, and returns the exit status. */
   protected int printResult() {
     if (json() && !result.isEmpty()) {
-      spec.commandLine().getOut().println(TextTable.encodable(result.toPrettyString()));
+      out().println(TextTable.encodable(result.toPrettyString()));
     }
-    spec.commandLine().getOut().flush();
+    out().flush();
     return status;
   }
 
@@ -140,9 +140,7 @@ public abstract class FileCommand extends BaseCommand {
   /** Prints a line for people, which {@code --json} leaves out. */
   public void say(String format, Object... values) {
     if (!json()) {
-      spec.commandLine()
-          .getOut()
-          .println(TextTable.encodable(String.format(Locale.ROOT, format, values)));
+      out().println(TextTable.encodable(String.format(Locale.ROOT, format, values)));
     }
   }
 

@@ -19,6 +19,11 @@ final class Drafts implements AutoCloseable {
   private final Map<Path, Path> byTarget = new HashMap<>();
   private boolean closed;
 
+  /**
+   * Begins a draft.
+   *
+   * @param maker makes a file or a link
+   */
   synchronized <T> T begin(Path target, IOFunction<Path, T> maker) throws IOException {
     requireOpen();
     Path draft = DraftNames.newDraft(target);

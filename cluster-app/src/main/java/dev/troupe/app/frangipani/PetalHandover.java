@@ -76,11 +76,7 @@ final class PetalHandover {
   }
 
   private static String whoIsAway(ClusterView cluster) {
-    return "nodes that do not answer: "
-        + cluster.nodes().stream()
-            .filter(it -> !it.reachable())
-            .map(it -> it.place().name())
-            .toList();
+    return "nodes that do not answer: " + cluster.silent();
   }
 
   private static JsonNode voters(ClusterView cluster) {

@@ -65,9 +65,4 @@ public record PetalRemoval(
   static JsonNode petal(NodeView node) {
     return node.services().path(FrangipaniService.NAME);
   }
-
-  /** Whether Petal may still copy what only this node has. */
-  public boolean isWorthWaiting() {
-    return hasLastCopies && hasHeir;
-  }
 }

@@ -48,11 +48,6 @@ public record Download(GfsConnection connection) {
    * @param target a folder that is there, or that ends with {@code /}, gets them by their names;
    *     else it is the new name of the only source
    */
-  public List<Step> plan(List<String> sources, String target, boolean recursive) {
-    return plan(sources, target, recursive, false);
-  }
-
-  /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy) {
     Path to = Path.of(target);
@@ -154,7 +149,8 @@ public record Download(GfsConnection connection) {
                 Sink.<Optional<ByteString>>foreach(
                         piece -> {
                           if (piece.isEmpty()) {
-                            progress.say(file.path() + ": waiting for a node that does not answer");
+                            progress.note(
+                                file.path() + ": waiting for a node that does not answer");
                             return;
                           }
                           to.write(piece.get().toArrayUnsafe());

@@ -54,7 +54,7 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  /** Prints a line that stays above the bar. */
+  /** Prints a line that stays, on what is no terminal too. */
   public void note(String text) {
     screen.line(text);
   }
@@ -78,11 +78,6 @@ public final class Progress implements AutoCloseable {
     files = of;
     filesDone.incrementAndGet();
     add(0);
-  }
-
-  /** Prints a line that stays, on what is no terminal too. */
-  void say(String line) {
-    screen.line(line);
   }
 
   private String text(long now, long nanos) {

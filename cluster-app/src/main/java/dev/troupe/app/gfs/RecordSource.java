@@ -13,7 +13,11 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.scaladsl.Framing.FramingException;
 import org.apache.pekko.util.ByteString;
 
-/** Appends what is in files of this machine to a file of records. */
+/**
+ * Appends what is in files of this machine to a file of records.
+ *
+ * @param lines whether each line is a record, and not each file
+ */
 public record RecordSource(GfsConnection connection, boolean lines) {
 
   /** Records under way at once; the client puts those that wait together. */

@@ -55,12 +55,6 @@ public final class Upload {
    * @param target a folder that is there, or that ends with {@code /}, gets them by their names;
    *     else it is the new name of the only source
    */
-  public List<Step> plan(List<String> sources, String target, boolean recursive)
-      throws IOException {
-    return plan(sources, target, recursive, false);
-  }
-
-  /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy)
       throws IOException {

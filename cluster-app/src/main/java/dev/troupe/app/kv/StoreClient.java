@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,11 +118,7 @@ public final class StoreClient implements AutoCloseable {
   }
 
   private static byte[][] raw(String... words) {
-    byte[][] raw = new byte[words.length][];
-    for (int i = 0; i < words.length; i++) {
-      raw[i] = StoreConnection.bytes(words[i]);
-    }
-    return raw;
+    return Arrays.stream(words).map(StoreConnection::bytes).toArray(byte[][]::new);
   }
 
   private Object execute(boolean write, List<byte[][]> before, byte[][] words) {

@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Starts the JVM of a node, in a session of its own where the system can. */
+/**
+ * Starts the JVM of a node, in a session of its own where the system can.
+ *
+ * @param javaOptions options of the nodes' JVMs, separated by blanks; else the defaults
+ */
 public record NodeLauncher(Optional<String> javaOptions) {
 
   /**

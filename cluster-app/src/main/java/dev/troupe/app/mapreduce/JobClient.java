@@ -66,9 +66,14 @@ public final class JobClient implements AutoCloseable {
     this.lane = new Fallback<>(() -> uninterrupted(connect));
   }
 
-  /** Over this connection alone, which stays the caller's to close. */
+  /** Over this connection alone, which ends with {@link #close}. */
   public static JobClient of(MapReduceConnection connection) {
     return new JobClient(Optional.empty(), connection.page(), () -> connection);
+  }
+
+  /** Through a node where it can, and otherwise over a connection of its own. */
+  public static JobClient open(KnownCluster cluster) {
+    return throughNode(cluster).orElseGet(() -> of(MapReduceConnection.open(cluster)));
   }
 
   /** With a login, through any node; else through the first whose socket this process can reach. */
@@ -270,6 +275,8 @@ public final class JobClient implements AutoCloseable {
     if (socket.isPresent()) {
       socket.get().close();
       lane.ifMade().ifPresent(MapReduceConnection::close);
+    } else if (remote.isEmpty()) {
+      connection().close();
     }
   }
 }

@@ -18,7 +18,11 @@ public final class FlatBackup {
 
   private FlatBackup() {}
 
-  /** Gives the files below {@code top} the same names in a generation's draft. */
+  /**
+   * Gives the files below {@code top} the same names in a generation's draft.
+   *
+   * @param linker gives a file a further name, durably
+   */
   public static void adopt(Path top, List<Path> files, Path draft, IOBiConsumer<Path, Path> linker)
       throws IOException {
     for (Path file : files) {

@@ -1,6 +1,9 @@
 package dev.troupe.app.options;
 
+import dev.troupe.app.Screen;
+import dev.troupe.app.gfs.Progress;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -21,5 +24,10 @@ public abstract class BaseCommand implements Callable<Integer> {
 
   public final PrintWriter err() {
     return spec.commandLine().getErr();
+  }
+
+  /** Standard error, for progress and notes. */
+  public final Screen screen() {
+    return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 }

@@ -75,8 +75,7 @@ public final class StoreOptions {
   }
 
   public StoreClient client() {
-    TimeLimit.check(timeoutSeconds, 1);
-    Duration limit = Duration.ofSeconds(timeoutSeconds);
+    Duration limit = TimeLimit.of(timeoutSeconds, 1);
     if (isRemote()) {
       Optional<KnownCluster> named = config.cluster(cluster);
       return new StoreClient(List.of(address(node)), password(named), tls(named), limit);

@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the nodes' answers amount to: lags, the exit status, and the JSON that checks rely on. */
 public final class ClusterView {
@@ -89,6 +90,18 @@ public final class ClusterView {
     return nodes;
   }
 
+  /** What the members of a group say of themselves. */
+  Stream<JsonNode> members(String group) {
+    return nodes.stream()
+        .flatMap(node -> node.groups().stream())
+        .filter(member -> member.path("group").asText().equals(group));
+  }
+
+  /** The names of the nodes that do not answer. */
+  public List<String> silent() {
+    return nodes.stream().filter(it -> !it.reachable()).map(it -> it.place().name()).toList();
+  }
+
   /** The nodes without a vote that the voters know, by name and address. */
   public SortedMap<String, String> nonVoters() {
     return Collections.unmodifiableSortedMap(nonVoters);
@@ -132,14 +145,10 @@ public final class ClusterView {
   public Set<String> away(String group) {
     Set<String> away = new TreeSet<>();
     Set<String> there = new TreeSet<>();
-    for (NodeView node : nodes) {
-      for (JsonNode member : node.groups()) {
-        if (member.path("group").asText().equals(group)) {
-          boolean well = member.path("term").asLong() > 0 && !awaitsAdmission(member);
-          (well ? there : away).add(member.path("member").asText());
-          KINDS.forEach(kind -> member.path(kind).fieldNames().forEachRemaining(away::add));
-        }
-      }
+    for (JsonNode member : members(group).toList()) {
+      boolean well = member.path("term").asLong() > 0 && !awaitsAdmission(member);
+      (well ? there : away).add(member.path("member").asText());
+      KINDS.forEach(kind -> member.path(kind).fieldNames().forEachRemaining(away::add));
     }
     away.removeAll(there);
     return away;
@@ -147,9 +156,8 @@ public final class ClusterView {
 
   /** The voters of a group that answer, but whose storage the group does not know yet. */
   public Set<String> withUnknownStorage(String group) {
-    return nodes.stream()
-        .flatMap(node -> node.groups().stream())
-        .filter(member -> member.path("group").asText().equals(group) && awaitsAdmission(member))
+    return members(group)
+        .filter(this::awaitsAdmission)
         .map(member -> member.path("member").asText())
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -212,9 +220,7 @@ public final class ClusterView {
     Set<String> asked = new TreeSet<>();
     nodes.forEach(node -> asked.add(node.place().name()));
     return leaders.containsKey(group)
-        || nodes.stream()
-            .flatMap(node -> node.groups().stream())
-            .filter(member -> member.path("group").asText().equals(group))
+        || members(group)
             .map(member -> member.path("leader"))
             .anyMatch(leader -> leader.isTextual() && !asked.contains(leader.asText()));
   }

@@ -1,5 +1,7 @@
 package dev.troupe.app.status;
 
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.place.RemoteAccess;
 import dev.troupe.app.place.RestoreMark;
@@ -44,6 +46,15 @@ public record KnownCluster(
     if (!restores) {
       mark.requireOpen(role);
     }
+  }
+
+  /** The failure of a command that has asked all nodes in vain. */
+  public CommandFailure nobodyAnswers() {
+    return new CommandFailure(
+        ExitCode.NOBODY,
+        "no node of the cluster in "
+            + data
+            + " answers; start the nodes, or name another cluster with --data or --config");
   }
 
   /** Present if the command reaches the places from another machine. */

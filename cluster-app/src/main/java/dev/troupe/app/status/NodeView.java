@@ -82,26 +82,16 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
   /** How the services that it plays stand, by name, as it told. */
   public ObjectNode services() {
     ObjectNode services = JsonNodeFactory.instance.objectNode();
-    status.ifPresent(
-        json ->
-            json.path("services")
-                .fields()
-                .forEachRemaining(it -> services.set(it.getKey(), it.getValue())));
+    status.ifPresent(json -> json.path("services").forEachEntry(services::set));
     return services;
   }
 
   /** Why services of this node cannot serve their clients, each with its name; none if all can. */
   public List<String> problems() {
-    List<String> problems = new ArrayList<>();
-    services()
-        .fields()
-        .forEachRemaining(
-            service -> {
-              if (!service.getValue().path("ready").asBoolean()) {
-                problems.add(service.getKey() + ": " + service.getValue().path("problem").asText());
-              }
-            });
-    return problems;
+    return services().properties().stream()
+        .filter(service -> !service.getValue().path("ready").asBoolean())
+        .map(service -> service.getKey() + ": " + service.getValue().path("problem").asText())
+        .toList();
   }
 
   /** How far those of its services have come that are still loading their data. */
@@ -115,12 +105,7 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
 
   /** Whether one of its services tells of damage, though it may serve. */
   boolean isDegraded() {
-    for (JsonNode service : services()) {
-      if (service.has("damage")) {
-        return true;
-      }
-    }
-    return false;
+    return services().valueStream().anyMatch(service -> service.has("damage"));
   }
 
   /** How its members of groups stand, as it told; none if it did not answer. */
@@ -128,6 +113,15 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     List<JsonNode> groups = new ArrayList<>();
     status.ifPresent(json -> json.path("groups").forEach(groups::add));
     return groups;
+  }
+
+  /** The node's own member of a group, in an answer to {@code GET /status}. */
+  public static Optional<JsonNode> member(JsonNode status, String group) {
+    return status
+        .path("groups")
+        .valueStream()
+        .filter(member -> member.path("group").asText().equals(group))
+        .findFirst();
   }
 
   /** How far it knows the last restore to have come. */

@@ -47,9 +47,7 @@ public final class Problems {
   }
 
   private static JsonNode latestStore(ClusterView view) {
-    return view.nodes().stream()
-        .flatMap(node -> node.groups().stream())
-        .filter(member -> member.path("group").asText().equals(ClusterView.STORE))
+    return view.members(ClusterView.STORE)
         .max(Comparator.comparingLong(member -> member.path("commit").asLong()))
         .orElse(Json.MAPPER.missingNode());
   }

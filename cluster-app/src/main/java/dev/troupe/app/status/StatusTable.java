@@ -76,10 +76,7 @@ public final class StatusTable {
                 limits.path("processes") + " of " + limits.path("processesOfAll")));
       }
     }
-    if (!rows.isEmpty()) {
-      rows.add(0, List.of("NODE", "TASKS LIMITED BY", "MiB FOR ONE", "PROCESSES FOR ONE"));
-    }
-    return rows;
+    return headed(List.of("NODE", "TASKS LIMITED BY", "MiB FOR ONE", "PROCESSES FOR ONE"), rows);
   }
 
   private static List<List<String>> disks(ClusterView view) {
@@ -98,10 +95,7 @@ public final class StatusTable {
             List.of(node.place().name(), disk.path("folder").asText(), free, inodes, users(disk)));
       }
     }
-    if (!rows.isEmpty()) {
-      rows.add(0, List.of("NODE", "DISK OF", "FREE", "FREE INODES", "USED BY"));
-    }
-    return rows;
+    return headed(List.of("NODE", "DISK OF", "FREE", "FREE INODES", "USED BY"), rows);
   }
 
   /** The systems with a mebibyte or more, the largest first. */
@@ -123,10 +117,12 @@ public final class StatusTable {
           .forEachRemaining(
               it -> rows.add(List.of(node.place().name(), it.getKey(), state(it.getValue()))));
     }
-    if (!rows.isEmpty()) {
-      rows.add(0, SERVICES);
-    }
-    return rows;
+    return headed(SERVICES, rows);
+  }
+
+  /** A table without rows has no header either. */
+  private static List<List<String>> headed(List<String> header, List<List<String>> rows) {
+    return rows.isEmpty() ? rows : Stream.concat(Stream.of(header), rows.stream()).toList();
   }
 
   /** Ready, or why not; then what the service tells in words. Its numbers are for programs. */

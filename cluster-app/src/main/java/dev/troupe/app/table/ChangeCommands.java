@@ -1,5 +1,7 @@
 package dev.troupe.app.table;
 
+import static dev.troupe.app.TextTable.count;
+
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobClient;

@@ -1,5 +1,7 @@
 package dev.troupe.app.table;
 
+import static dev.troupe.app.TextTable.count;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.mapreduce.commit.TableState;

@@ -8,9 +8,7 @@ import dev.troupe.app.TextTable;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
-import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.options.BaseCommand;
-import dev.troupe.app.status.KnownCluster;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -18,7 +16,6 @@ import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.upkeep.Tables;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -35,10 +32,7 @@ abstract class TableBase extends BaseCommand {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
-    KnownCluster cluster = parent.cluster();
-    try (JobClient near = JobClient.throughNode(cluster).orElse(null);
-        MapReduceConnection far = near == null ? MapReduceConnection.open(cluster) : null) {
-      JobClient client = near == null ? JobClient.of(far) : near;
+    try (JobClient client = JobClient.open(parent.cluster())) {
       work(client, new Tables(new JobStart(client).files()));
       if (json) {
         out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(result));
@@ -64,11 +58,6 @@ abstract class TableBase extends BaseCommand {
     if (!rows.isEmpty()) {
       TextTable.of(rows).lines().forEach(this::say);
     }
-  }
-
-  /** Such as {@code 1 row} or {@code 1,200 rows}. */
-  static String count(long number, String thing) {
-    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
   }
 
   /** Null in JSON if it is empty. */

@@ -17,7 +17,6 @@ import dev.troupe.vmft.VmNode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,9 +117,7 @@ final class GuestCalls implements AutoCloseable {
   }
 
   private static List<String> texts(JsonNode list) {
-    List<String> texts = new ArrayList<>();
-    list.forEach(text -> texts.add(text.asText()));
-    return texts;
+    return list.valueStream().map(JsonNode::asText).toList();
   }
 
   /** With its gateways open, and with a backup if there is a node for one. */

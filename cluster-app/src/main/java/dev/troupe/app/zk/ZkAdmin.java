@@ -49,15 +49,17 @@ public final class ZkAdmin {
   }
 
   public JsonNode sessions() throws IOException {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    get("sessions", body);
-    return checked(HttpURLConnection.HTTP_OK, body.toByteArray()).path("sessions");
+    return json("sessions").path("sessions");
   }
 
   /** The node's settings, by the names of the command "configuration". */
   JsonNode configuration() throws IOException {
+    return json("configuration");
+  }
+
+  private JsonNode json(String command) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    get("configuration", body);
+    get(command, body);
     return checked(HttpURLConnection.HTTP_OK, body.toByteArray());
   }
 

@@ -81,7 +81,8 @@ class PetalReportTest {
                         Place.of(Path.of(""), 7400, i), Optional.empty(), Optional.of(status)))
             .toList();
     ObjectNode voters = Json.MAPPER.createObjectNode().put("n1", "").put("n4", "");
-    assertThat(PetalRemoval.of("n1", voters, nodes).isWorthWaiting()).isTrue();
+    assertThat(PetalRemoval.of("n1", voters, nodes))
+        .matches(it -> it.hasLastCopies() && it.hasHeir());
     assertThat(PetalRemoval.of("n1", voters.put("n2", ""), nodes).hasLastCopies()).isFalse();
   }
 

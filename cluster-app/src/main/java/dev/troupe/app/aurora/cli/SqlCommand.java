@@ -21,7 +21,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -189,9 +188,5 @@ final class SqlCommand extends ClusterCommand {
 
   private SqlClient client() {
     return new SqlClient(options.require(), screen());
-  }
-
-  private Screen screen() {
-    return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 }

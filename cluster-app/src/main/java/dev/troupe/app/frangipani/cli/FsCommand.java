@@ -120,7 +120,6 @@ final class FsCommand extends FileCommand.Group {
   }
 
   Duration limit() {
-    TimeLimit.check(timeoutSeconds, 1);
-    return Duration.ofSeconds(timeoutSeconds);
+    return TimeLimit.of(timeoutSeconds, 1);
   }
 }

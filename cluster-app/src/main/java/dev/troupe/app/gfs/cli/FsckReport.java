@@ -1,6 +1,6 @@
 package dev.troupe.app.gfs.cli;
 
-import static dev.troupe.app.gfs.cli.GfsAdminCommands.count;
+import static dev.troupe.app.TextTable.count;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;

@@ -1,5 +1,7 @@
 package dev.troupe.app.gfs.cli;
 
+import static dev.troupe.app.TextTable.count;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
@@ -32,16 +34,8 @@ final class GfsAdminCommands {
     return ((GfsFiles) files).connection();
   }
 
-  private static Screen screen(PrintWriter err) {
+  private static Screen slowScreen(PrintWriter err) {
     return new Screen(err, Progress.isTerminal(), Duration.ofSeconds(10));
-  }
-
-  static String size(long bytes) {
-    return Sizes.of(bytes);
-  }
-
-  static String count(long number, String noun) {
-    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 
   @Command(
@@ -72,7 +66,7 @@ final class GfsAdminCommands {
         throw CommandFailure.usage("--limit must not be negative");
       }
       FsckReport report = new FsckReport(limit);
-      Screen screen = screen(err());
+      Screen screen = slowScreen(err());
       GfsConnection connection = connection(files);
       try {
         GfsConnection.await(
@@ -138,8 +132,8 @@ final class GfsAdminCommands {
           server.rack(),
           server.state(),
           String.format(Locale.ROOT, "%,d", server.replicas()),
-          size(server.usedBytes()),
-          size(server.freeBytes()),
+          Sizes.of(server.usedBytes()),
+          Sizes.of(server.freeBytes()),
           Math.round(100 * server.usedBytes() / space) + "%");
     }
   }
@@ -174,7 +168,9 @@ final class GfsAdminCommands {
       if (balanced) {
         say("balanced within %d%%: %s", threshold, moved);
       } else {
-        say("not balanced: %s, and %s is left: %s", moved, size(end.bytesToMove()), end.remark());
+        say(
+            "not balanced: %s, and %s is left: %s",
+            moved, Sizes.of(end.bytesToMove()), end.remark());
       }
       result
           .put("balanced", balanced)
@@ -186,16 +182,16 @@ final class GfsAdminCommands {
     }
 
     private static String moved(Balancing now) {
-      return size(now.movedBytes());
+      return Sizes.of(now.movedBytes());
     }
 
     private Balancing await(Gfs gfs) {
-      Screen screen = screen(err());
+      Screen screen = slowScreen(err());
       try {
         Balancing now = GfsConnection.await(gfs.balance(threshold));
         while (!now.done()) {
           if (now.bytesToMove() > 0 || !now.remark().isEmpty()) {
-            String text = moved(now) + " moved, " + size(now.bytesToMove()) + " to go";
+            String text = moved(now) + " moved, " + Sizes.of(now.bytesToMove()) + " to go";
             screen.progress(
                 now.movedBytes(),
                 now.movedBytes() + now.bytesToMove(),

@@ -4,6 +4,7 @@ import static dev.troupe.app.gfs.GfsConnection.await;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.TextTable;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.gfs.GfsConnection;
@@ -132,7 +133,7 @@ final class GfsNameCommands {
       result.put("replication", replication).put("files", seen).put("changed", changed);
       say(
           "changed %,d of %s to replication %d",
-          changed, GfsAdminCommands.count(seen, "file"), replication);
+          changed, TextTable.count(seen, "file"), replication);
     }
 
     private void set(GfsConnection connection, List<FileStatus> some, Counting progress) {

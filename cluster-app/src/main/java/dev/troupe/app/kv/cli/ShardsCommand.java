@@ -158,8 +158,8 @@ public final class ShardsCommand extends ClusterCommand {
   }
 
   private ShardsClient client() {
-    TimeLimit.check(timeoutSeconds, 1);
-    return new ShardsClient(options.require().places(), Duration.ofSeconds(timeoutSeconds));
+    Duration limit = TimeLimit.of(timeoutSeconds, 1);
+    return new ShardsClient(options.require().places(), limit);
   }
 
   private int change(String what, Map<String, ?> arguments) {

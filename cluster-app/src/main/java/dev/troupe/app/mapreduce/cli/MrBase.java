@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.json.Json;
-import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.mapreduce.JobClient;
+import dev.troupe.app.mapreduce.watch.KeptClient;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobRefusedException;
@@ -23,6 +24,9 @@ abstract class MrBase extends BaseCommand {
 
   @Option(names = "--json", description = "Print one JSON object and nothing else.")
   boolean json;
+
+  /** Null unless the command runs many times. */
+  KeptClient kept;
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
@@ -43,12 +47,15 @@ abstract class MrBase extends BaseCommand {
 
   /** A command that may need no cluster overrides this. */
   int execute() throws IOException, InterruptedException {
-    try (MapReduceConnection connection = mr.connect()) {
-      return speak(connection);
+    if (kept != null) {
+      return speak(kept.get());
+    }
+    try (JobClient client = mr.connect()) {
+      return speak(client);
     }
   }
 
-  abstract int speak(MapReduceConnection connection) throws IOException, InterruptedException;
+  abstract int speak(JobClient client) throws IOException, InterruptedException;
 
   void print(JsonNode object) throws IOException {
     out().println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));

@@ -1,10 +1,8 @@
 package dev.troupe.app.mapreduce.cli;
 
 import dev.troupe.app.mapreduce.JobClient;
-import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.options.CommandGroup;
 import dev.troupe.app.options.LocalOptions;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -44,11 +42,7 @@ public class MrCommand extends CommandGroup {
 
   @Mixin private final LocalOptions cluster = new LocalOptions();
 
-  MapReduceConnection connect() {
-    return MapReduceConnection.open(cluster.require());
-  }
-
-  Optional<JobClient> throughNode() {
-    return JobClient.throughNode(cluster.require());
+  JobClient connect() {
+    return JobClient.open(cluster.require());
   }
 }

@@ -10,6 +10,7 @@ import dev.troupe.app.mapreduce.JobWatch;
 import dev.troupe.app.mapreduce.JobsPanel;
 import dev.troupe.app.mapreduce.LocalJob;
 import dev.troupe.app.options.SourcesAndTarget;
+import dev.troupe.app.process.ShutdownHooks;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
@@ -55,7 +56,7 @@ final class MrJobCommands {
   private MrJobCommands() {}
 
   /** Starts a job, shows how it goes on, and prints what came out. */
-  abstract static class Start extends MrClientBase {
+  abstract static class Start extends MrBase {
 
     private static final long CHAIN_STOP_LIMIT_MILLIS = 10_000;
 
@@ -233,7 +234,7 @@ final class MrJobCommands {
         boolean hadNoStep = last.counters().containsKey(TableCommit.REPEATED);
         return confirmed(client, hadNoStep ? noted(last) : last);
       } catch (InterruptedException e) {
-        if (JobGuard.callOff(stop)) {
+        if (ShutdownHooks.callOff(stop)) {
           throw e; // it is not Ctrl-C
         }
         err().println("\ntroupe: the chain was ended");
@@ -241,7 +242,7 @@ final class MrJobCommands {
         return ExitCode.FAILED;
       } finally {
         cleanedUp.countDown();
-        JobGuard.callOff(stop);
+        ShutdownHooks.callOff(stop);
       }
     }
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Prints the logs of a job's attempts, one after the other. */
 @Command(name = "logs", description = "Shows what a job's tasks have printed, also after its end.")
-final class MrLogsCommand extends MrClientBase {
+final class MrLogsCommand extends MrBase {
 
   @Parameters(index = "0", paramLabel = "JOB", description = "The job's id, as `mr list` shows it.")
   String job;

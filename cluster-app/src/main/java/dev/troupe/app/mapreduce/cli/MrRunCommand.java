@@ -142,7 +142,7 @@ final class MrRunCommand extends MrJobCommands.Start {
           .run();
     }
     Map<String, String> given = new LinkedHashMap<>(parameters);
-    kept = new KeptClient(mr::throughNode, mr::connect);
+    kept = new KeptClient(mr::connect);
     return new Runner(
             spec.commandLine(),
             (order, output) -> {

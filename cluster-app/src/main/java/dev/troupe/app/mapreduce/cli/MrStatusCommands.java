@@ -98,7 +98,7 @@ final class MrStatusCommands {
   }
 
   @Command(name = "list", description = "Lists the jobs that run, and the last that have ended.")
-  static final class Jobs extends MrClientBase {
+  static final class Jobs extends MrBase {
 
     private static final int MAX_INPUTS = 3;
 
@@ -123,7 +123,7 @@ final class MrStatusCommands {
   }
 
   /** A command about one job. */
-  abstract static class OfJob extends MrClientBase {
+  abstract static class OfJob extends MrBase {
 
     @Parameters(paramLabel = "JOB", description = "The job's id, as `mr list` shows it.")
     String job;

@@ -1,36 +1,25 @@
 package dev.troupe.app.mapreduce.watch;
 
 import dev.troupe.app.mapreduce.JobClient;
-import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.JobLoader;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The connection of a session. It is made when a run needs it, and again when it is lost. */
 public final class KeptClient {
 
-  private final Supplier<Optional<JobClient>> throughNode;
-  private final Supplier<MapReduceConnection> connect;
+  private final Supplier<JobClient> connect;
   private JobClient client;
-  private MapReduceConnection lane;
 
-  /** Takes the first way where there is one. */
-  public KeptClient(
-      Supplier<Optional<JobClient>> throughNode, Supplier<MapReduceConnection> connect) {
-    this.throughNode = throughNode;
+  public KeptClient(Supplier<JobClient> connect) {
     this.connect = connect;
   }
 
   /** Stays this object's to close. */
   public JobClient get() {
     if (client == null) {
-      client = throughNode.get().orElse(null);
-    }
-    if (client == null) {
-      lane = connect.get();
-      client = JobClient.of(lane);
+      client = connect.get();
     }
     return client;
   }
@@ -56,11 +45,7 @@ public final class KeptClient {
 
   private void drop() {
     JobClient lost = client;
-    MapReduceConnection itsLane = lane;
     client = null;
-    lane = null;
-    try (itsLane) {
-      lost.close();
-    }
+    lost.close();
   }
 }

@@ -85,8 +85,7 @@ public record MemberReplacement(
 
   /** While a further node is away, the services may be unable to make all copies. */
   private static Handover withSilent(Handover left, ClusterView now) {
-    List<String> silent =
-        now.nodes().stream().filter(it -> !it.reachable()).map(it -> it.place().name()).toList();
+    List<String> silent = now.silent();
     return left.equals(Handover.DONE) || silent.isEmpty()
         ? left
         : new Handover(left.state(), left.words() + "; nodes that do not answer: " + silent);

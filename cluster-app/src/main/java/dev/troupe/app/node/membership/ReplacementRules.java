@@ -130,7 +130,9 @@ record ReplacementRules(String old, String address) {
             && !members(store).containsKey(name)
             && !cluster.formerVoters().contains(name)
             && node.path("votes").asBoolean(true)
-            && ownStore(node).filter(own -> !votes(own, name)).isPresent();
+            && NodeView.member(node, ClusterView.STORE)
+                .filter(own -> !votes(own, name))
+                .isPresent();
     return isNew
         ? Optional.empty()
         : Optional.of(
@@ -150,7 +152,10 @@ record ReplacementRules(String old, String address) {
   }
 
   private static Handover catchingUp(JsonNode store, JsonNode node) {
-    long has = ownStore(node).map(own -> own.path("lastIndex").asLong()).orElse(0L);
+    long has =
+        NodeView.member(node, ClusterView.STORE)
+            .map(own -> own.path("lastIndex").asLong())
+            .orElse(0L);
     return Handover.moving(
         "%s catches up, and lacks %s entries of the store's log"
             .formatted(
@@ -205,12 +210,5 @@ record ReplacementRules(String old, String address) {
 
   private static boolean votes(JsonNode group, String name) {
     return group.path("voters").has(name) || group.path("outgoing").has(name);
-  }
-
-  private static Optional<JsonNode> ownStore(JsonNode node) {
-    return node.path("groups")
-        .valueStream()
-        .filter(member -> member.path("group").asText().equals(ClusterView.STORE))
-        .findFirst();
   }
 }

@@ -70,10 +70,7 @@ public record RoleVoters(String group, String role) {
     Path file = file(node);
     SortedMap<String, String> voters = new TreeMap<>();
     if (Files.exists(file)) {
-      Json.MAPPER
-          .readTree(file.toFile())
-          .properties()
-          .forEach(one -> voters.put(one.getKey(), one.getValue().asText()));
+      voters.putAll(VoterHandover.named(Json.MAPPER.readTree(file.toFile())));
     } else {
       List<RaftStatus> groups = raft.status(STORE_RECOVERY).toCompletableFuture().join();
       voters.putAll(

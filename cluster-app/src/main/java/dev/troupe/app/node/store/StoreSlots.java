@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.place.DeclaredPort;
+import dev.troupe.app.status.NodeView;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import dev.troupe.shards.Shards;
@@ -115,12 +116,9 @@ final class StoreSlots {
 
   /** A member that stopped at its start knows no voters: its node would never agree to a map. */
   private static boolean hasStopped(JsonNode status) {
-    for (JsonNode member : status.path("groups")) {
-      if (member.path("group").asText().equals(Shards.FIRST_GROUP)) {
-        return member.path("role").asText().equals("stopped");
-      }
-    }
-    return false;
+    return NodeView.member(status, Shards.FIRST_GROUP)
+        .filter(member -> member.path("role").asText().equals("stopped"))
+        .isPresent();
   }
 
   /** Adds what the others need to this node's status. */

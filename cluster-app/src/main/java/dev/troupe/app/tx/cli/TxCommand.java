@@ -261,8 +261,7 @@ final class TxCommand implements Runnable {
   }
 
   private Duration limit() {
-    TimeLimit.check(timeoutSeconds, 1);
-    return Duration.ofSeconds(timeoutSeconds);
+    return TimeLimit.of(timeoutSeconds, 1);
   }
 
   private ShardsClient store() {

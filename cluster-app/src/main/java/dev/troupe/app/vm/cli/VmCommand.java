@@ -3,8 +3,6 @@ package dev.troupe.app.vm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.Screen;
-import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.options.ClusterCommand;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.app.process.Waits;
@@ -13,7 +11,6 @@ import dev.troupe.app.vm.GuestText;
 import dev.troupe.vmft.GuestSpec;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -190,10 +187,8 @@ final class VmCommand extends ClusterCommand {
   }
 
   private GuestClient client() {
-    TimeLimit.check(timeoutSeconds, 1);
-    PrintWriter err = err();
-    Screen screen = new Screen(err, Progress.isTerminal(), Duration.ofSeconds(2));
-    return GuestClient.of(options.require().places(), screen, Duration.ofSeconds(timeoutSeconds));
+    Duration limit = TimeLimit.of(timeoutSeconds, 1);
+    return GuestClient.of(options.require().places(), screen(), limit);
   }
 
   private int describe(JsonNode guest) {

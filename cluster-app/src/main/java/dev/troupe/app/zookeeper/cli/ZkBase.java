@@ -3,13 +3,10 @@ package dev.troupe.app.zookeeper.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.Screen;
-import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import org.apache.zookeeper.common.PathUtils;
@@ -64,11 +61,6 @@ abstract class ZkBase extends BaseCommand {
     if (!zk.json) {
       out().println(String.format(Locale.ROOT, format, values));
     }
-  }
-
-  /** Standard error, for progress and notes. */
-  final Screen screen() {
-    return new Screen(err(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 
   /** {@code System.out} keeps its failures to itself. */

@@ -110,8 +110,7 @@ public final class ZkCommand extends CommandGroup {
   PrintStream bytes = System.out;
 
   Duration limit() {
-    TimeLimit.check(timeoutSeconds, 1);
-    return Duration.ofSeconds(timeoutSeconds);
+    return TimeLimit.of(timeoutSeconds, 1);
   }
 
   ZkTransport transport() {
