@@ -23,7 +23,7 @@ public final class LocalNames {
             ? NativeText.garbled(listed)
             : Optional.empty();
     if (why.isPresent()) {
-      throw new CommandFailure(ExitCode.FAILED, "the name " + why.get());
+      throw CommandFailure.failed("the name " + why.get());
     }
     return listed;
   }

@@ -3,7 +3,6 @@ package dev.troupe.app.aurora;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -44,14 +43,12 @@ public final class DatabaseFile {
     }
     DatabaseFile marked = new DatabaseFile(file);
     if (!beginning(file).equals(SqlClient.MAGIC)) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           name + " is no SQLite database, or an encrypted one; `troupe sql -f` takes statements");
     }
     Path journal = Path.of(file + "-journal");
     if (Files.exists(journal) && !beginning(journal).matches("\0*")) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           journal + " has an unfinished transaction: read the database once with sqlite3");
     }
     return marked;
@@ -75,8 +72,7 @@ public final class DatabaseFile {
 
   private void requireUnchanged() {
     if (!fileMark.equals(Mark.of(file)) || !walMark.equals(Mark.of(wal))) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           file
               + " was written meanwhile, so nothing was imported: stop its program, or import a copy by VACUUM INTO");
     }

@@ -3,7 +3,6 @@ package dev.troupe.app.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Manifest.Part;
 import dev.troupe.app.disk.Disk;
@@ -121,7 +120,7 @@ public final class BackupFolder implements Closeable {
     this.screen = clients.screen();
     if (!lock(mark, shared)) {
       mark.close();
-      throw new CommandFailure(ExitCode.FAILED, "another command is using " + folder);
+      throw CommandFailure.failed("another command is using " + folder);
     }
     this.snapshot = shared ? "" : snapshotName();
   }

@@ -3,7 +3,6 @@ package dev.troupe.app.backup;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.TextTable;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
@@ -58,8 +57,7 @@ public record Catalog(BackupFolder folder) {
   public List<Integer> verify(BiConsumer<String, String> damaged) throws IOException {
     Generations generations = folder.generations();
     if (generations.all().isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           generations.top() + " has no finished backup; make one with `troupe backup --all`");
     }
     List<Integer> sound = new ArrayList<>();
@@ -92,8 +90,7 @@ public record Catalog(BackupFolder folder) {
     Generations generations = folder.generations();
     Generation generation = generations.get(number);
     if (generations.all().size() == 1) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "generation " + number + " is the only one; to give it up, delete " + generations.top());
     }
     generations.delete(generation);

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.restore.RestoreRun;
@@ -61,8 +60,7 @@ record FileBackup(
           batch -> {
             for (Entry entry : batch) {
               if (files.selection().isTop(entry.path()) && live.exists(entry.path())) {
-                throw new CommandFailure(
-                    ExitCode.FAILED,
+                throw CommandFailure.failed(
                     "%s has %s already; nothing was written. Move it away, or add --resume to keep the files that are there"
                         .formatted(service, entry.path()));
               }

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.Screen;
 import dev.troupe.app.TextTable;
@@ -45,8 +44,8 @@ final class FileCheck {
                   entry -> entry.pieces().forEach(name -> named.add(Pieces.shortName(name)))));
       return new Pass(Pieces.union(sound, named.build())).over(files);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, files.list().file() + ": " + reason(e) + "; nothing was written", e);
+      throw CommandFailure.failed(
+          files.list().file() + ": " + reason(e) + "; nothing was written", e);
     }
   }
 

@@ -66,8 +66,7 @@ public final class FolderRestore {
       users.ifPresent(it -> sources.put(Service.USERS, it.source()));
     }
     if (sources.isEmpty() || !sources.keySet().containsAll(only)) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           number.map(it -> "generation " + it + " of ").orElse("")
               + generations.top()
               + " has only these finished backups: "
@@ -104,8 +103,7 @@ public final class FolderRestore {
       }
     }
     if (sources.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "the backup has no " + selection.path() + "; --generation names an older one");
     } else if (sources.size() > 1) {
       throw CommandFailure.usage(
@@ -269,7 +267,7 @@ public final class FolderRestore {
     try {
       work.run();
     } catch (GfsException | FrangipaniException e) {
-      throw new CommandFailure(ExitCode.FAILED, service + ": " + e.getMessage(), e);
+      throw CommandFailure.failed(service + ": " + e.getMessage(), e);
     }
   }
 }

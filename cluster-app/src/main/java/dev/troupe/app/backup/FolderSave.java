@@ -98,8 +98,7 @@ public final class FolderSave {
             ? !cluster.beganAfter(Instant.parse(last.taken()))
             : isOfThisCluster(last);
     if (!own && !cluster.hasOneOf(folder.successors())) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           ("%s has the backups of another cluster, the last of %s; nothing was written. If the disks were lost, run `troupe restore %1$s`. "
                   + "Otherwise name a new folder, or add --force once, which keeps that backup")
               .formatted(generations.top(), last.taken()));

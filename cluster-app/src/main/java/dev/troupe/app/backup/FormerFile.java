@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.local.VoterFolder;
@@ -54,8 +53,7 @@ public record FormerFile(Path file, long count, String things) {
     if (count == 0) {
       return;
     } else if (newCount == 0) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "%s has %s %s, and the cluster has none; nothing was written. Restore it, name another file, or add --force"
               .formatted(file, count, things));
     }

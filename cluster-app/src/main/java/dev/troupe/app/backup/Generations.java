@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.migration.FlatBackup;
@@ -53,8 +52,7 @@ record Generations(Path top) {
         .findFirst()
         .orElseThrow(
             () ->
-                new CommandFailure(
-                    ExitCode.FAILED,
+                CommandFailure.failed(
                     "%s has no generation %s, only %s"
                         .formatted(top, number, all.stream().map(Generation::number).toList())));
   }

@@ -3,7 +3,6 @@ package dev.troupe.app.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.client.ServiceClient;
 import dev.troupe.app.frangipani.FrangipaniService;
 import dev.troupe.app.frangipani.HostKeyRoutes;
@@ -92,8 +91,7 @@ record HostKeyBackup(Path file) {
     try (InputStream in = GzipFile.open(file)) {
       return Json.MAPPER.readTree(in.readAllBytes());
     } catch (IOException e) { // its message may quote a key
-      throw new CommandFailure(
-          ExitCode.FAILED, file + " is damaged; restore an older backup with --generation");
+      throw CommandFailure.failed(file + " is damaged; restore an older backup with --generation");
     }
   }
 

@@ -117,8 +117,7 @@ public final class Restore {
   private static void requireEmpty(StoreClient store) {
     long keys = keysIn(store);
     if (keys > 0) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "the store is not empty (keys: "
               + keys
               + "); nothing was written. Restore into a new cluster, or empty this one (FLUSHALL)");
@@ -130,8 +129,7 @@ public final class Restore {
     long ofNode = figure(MAX_BYTES, info).orElse(Long.MAX_VALUE);
     long ofAll = figure(CAPACITY, info).orElse(ofNode);
     if (ofAll < neededBytes) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "the keys need %s bytes, and troupe.kv.max-bytes is %s (by default a quarter of the heap)%s; nothing was written"
               .formatted(
                   neededBytes,

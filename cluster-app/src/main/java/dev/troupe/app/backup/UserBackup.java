@@ -3,7 +3,6 @@ package dev.troupe.app.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.spec.ServiceSpec;
 import dev.troupe.app.status.KnownCluster;
@@ -48,8 +47,7 @@ record UserBackup(Path file, Selection selection, Clients clients) implements Se
     try {
       return new Report(GzipFile.time(file), state().users().size(), read(file).length(), 0);
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, file + " is damaged, or the withdrawals beside it: " + e, e);
+      throw CommandFailure.failed(file + " is damaged, or the withdrawals beside it: " + e, e);
     }
   }
 

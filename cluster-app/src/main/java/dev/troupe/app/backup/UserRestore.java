@@ -1,7 +1,6 @@
 package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.routes.CommandUser;
 import dev.troupe.app.users.Credential;
 import dev.troupe.app.users.LiveUsers;
@@ -55,8 +54,7 @@ final class UserRestore implements Closeable {
     UserPlan plan = plan(live);
     if (request.adds() && saved.demandsLogin() && neverHadUsers && plan.changes().isEmpty()) {
       plan.leftOut().forEach((name, why) -> notes.accept("user " + name + ": " + why));
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "none of the backup's users can come back, so its data would be open to all; nothing was written. Run `troupe users add` first");
     }
   }

@@ -164,13 +164,10 @@ public final class GatewayClient {
         failedNanos = tries == 0 ? System.nanoTime() : failedNanos;
         lacking = status == 404 ? lacking + 1 : 0;
         if (lacking == among.size()) {
-          throw new CommandFailure(
-              ExitCode.FAILED,
-              "no voter serves " + role + " to logins; give them that role",
-              e.getCause());
+          throw CommandFailure.failed(
+              "no voter serves " + role + " to logins; give them that role", e.getCause());
         } else if (status == 403) {
-          throw new CommandFailure(
-              ExitCode.FAILED, "the cluster refuses this login: " + e.getMessage());
+          throw CommandFailure.failed("the cluster refuses this login: " + e.getMessage());
         } else if (status != 0 && status != 404 && status != 503) {
           throw new CommandFailure(e.exitCode(), e.getMessage());
         } else if (status == 0

@@ -63,7 +63,7 @@ final class AuditCommand extends BaseCommand {
     PrintWriter out = out();
     lines.forEach(line -> out.append(line).append('\n'));
     if (out.checkError()) {
-      throw new CommandFailure(ExitCode.FAILED, "standard output takes no more lines");
+      throw CommandFailure.failed("standard output takes no more lines");
     }
   }
 
@@ -77,10 +77,8 @@ final class AuditCommand extends BaseCommand {
           ? OffsetDateTime.parse(text).toInstant()
           : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
     } catch (DateTimeException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "'" + text + "' is no time; write 24h, 2027-01-04 or 2027-01-04T09:30:00Z",
-          e);
+      throw CommandFailure.usage(
+          "'" + text + "' is no time; write 24h, 2027-01-04 or 2027-01-04T09:30:00Z", e);
     }
   }
 }

@@ -142,8 +142,7 @@ final class BackupCommands {
       try {
         return new Restore(channel, screen());
       } catch (IOException e) {
-        throw new CommandFailure(
-            ExitCode.FAILED, name + ": " + e.getMessage() + "; nothing was written", e);
+        throw CommandFailure.failed(name + ": " + e.getMessage() + "; nothing was written", e);
       }
     }
 

@@ -77,7 +77,7 @@ final class DownCommand extends BaseCommand {
     file.ifPresent(it -> remember(it, others.here()));
     NodeStopper.Stopped stopped = NodeStopper.stop(places, limit);
     if (!stopped.left().isEmpty()) {
-      throw new CommandFailure(ExitCode.FAILED, stillAtWork(stopped));
+      throw CommandFailure.failed(stillAtWork(stopped));
     }
     checkNoneIsMissed(others, stopped);
     out.printf(
@@ -110,8 +110,7 @@ final class DownCommand extends BaseCommand {
   private void checkNoneIsMissed(Found others, NodeStopper.Stopped stopped) {
     List<URI> listening = others.listening();
     if (!listening.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "%s nodes are stopped; %s did not answer, and still listens: stop it by `troupe down --config FILE`"
               .formatted(stopped.running(), listening));
     }
@@ -135,15 +134,13 @@ final class DownCommand extends BaseCommand {
   private int nothingToStop(PrintWriter out) throws IOException {
     ClusterOptions cluster = options.cluster();
     if (cluster.elsewhere().isPresent()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           cluster.nothingFound()
               + ", which keeps running. To stop that one, give its folder with --data");
     }
     List<Integer> silent = cluster.silent();
     if (!silent.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "no cluster in %s, so nothing was stopped. The HTTP ports %s are taken, but nobody answers there. If those nodes are frozen, run `troupe down --data DIR` with their data folder"
               .formatted(cluster.data(), silent));
     }

@@ -1,7 +1,6 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.frangipani.FsConnection;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
@@ -42,8 +41,7 @@ record Leftovers(KnownCluster cluster) {
           && ((right.folder() + "/").contains("/" + name + "/") || (right.write() && !isShared))) {
         Optional<String> found = find(right);
         if (found.isPresent()) {
-          throw new CommandFailure(
-              ExitCode.FAILED,
+          throw CommandFailure.failed(
               "there was another user %s before, and %s %s; give another folder, or hand this one over with --with-files"
                   .formatted(name, right.scope(), found.get()));
         }

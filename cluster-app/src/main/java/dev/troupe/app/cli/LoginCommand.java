@@ -54,7 +54,7 @@ final class LoginCommand extends BaseCommand {
     } else if (file != null) {
       show(keep(LoginFile.read(file)));
     } else if (Files.notExists(kept)) {
-      throw new CommandFailure(ExitCode.FAILED, "no login is kept in " + folder);
+      throw CommandFailure.failed("no login is kept in " + folder);
     } else if (forget) {
       delete(folder);
     } else {

@@ -2,7 +2,6 @@ package dev.troupe.app.cli;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.disk.TextFiles;
@@ -44,7 +43,7 @@ final class LoginOption {
     try {
       Files.createFile(file, Disk.mode("rw-------"));
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ExitCode.FAILED, "--login: " + file + " exists; name a new file", e);
+      throw CommandFailure.failed("--login: " + file + " exists; name a new file", e);
     }
     boolean isValid = false;
     try {

@@ -64,7 +64,7 @@ final class ReplacementWatch {
       if (done == DONE_IN_A_ROW) {
         return now.path("successor").asText();
       } else if (now.path("state").asText().equals("refused")) {
-        throw new CommandFailure(ExitCode.FAILED, progress + outcome(stage));
+        throw CommandFailure.failed(progress + outcome(stage));
       } else if (stage.equals("start") && !begun && !seen.contains(stage)) {
         onAbsent.run();
       }
@@ -77,7 +77,7 @@ final class ReplacementWatch {
         failAfterStandstill(stage, progress);
       }
       if (!Waits.pause(POLL)) {
-        throw new CommandFailure(ExitCode.FAILED, "interrupted" + outcome(stage));
+        throw CommandFailure.failed("interrupted" + outcome(stage));
       }
     }
   }

@@ -80,8 +80,7 @@ final class RetirementWatch {
     if (!begun || failure.exitCode() == ExitCode.FAILED) {
       return failure;
     }
-    return new CommandFailure(
-        ExitCode.FAILED,
+    return CommandFailure.failed(
         failure.getMessage()
             + "\nThe node must keep its data, and goes on handing them over. Ask again, or let it"
             + " stay by --cancel, or give up what only it has by --force.",

@@ -290,8 +290,7 @@ final class UpCommand extends BaseCommand {
     return LockFile.take(options.data().resolve("up.lock"))
         .orElseThrow(
             () ->
-                new CommandFailure(
-                    ExitCode.FAILED,
+                CommandFailure.failed(
                     "wait and try again: another `troupe up` is at work on " + options.data()));
   }
 

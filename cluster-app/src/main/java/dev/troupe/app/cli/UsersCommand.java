@@ -3,7 +3,6 @@ package dev.troupe.app.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.TextTable;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.gfs.QuotaText;
@@ -219,7 +218,7 @@ final class UsersCommand {
     try {
       return argument.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
+      throw CommandFailure.usage(e.getMessage(), e);
     }
   }
 

@@ -95,7 +95,7 @@ final class WarmUpCommand implements Callable<Integer> {
               Duration.ofMillis(100),
               () -> status.ask(file.places()).stream().allMatch(NodeView::ready));
       if (!ready) {
-        throw new CommandFailure(ExitCode.FAILED, "the node was not ready within " + LIMIT);
+        throw CommandFailure.failed("the node was not ready within " + LIMIT);
       }
       useOnce(file, status);
       useFileCommands(file);

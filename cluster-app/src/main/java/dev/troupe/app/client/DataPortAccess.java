@@ -1,7 +1,6 @@
 package dev.troupe.app.client;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.place.RemoteAccess;
 import dev.troupe.app.routes.CommandUser;
 import dev.troupe.app.routes.NodeRoutes;
@@ -21,8 +20,7 @@ public final class DataPortAccess {
    */
   public static void requireAdministrator(KnownCluster cluster) {
     if (cluster.remote().filter(RemoteAccess::isLogin).isPresent()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "this command uses the data port, for which a login is not enough; give the administrator's folder with --config");
     } else if (CommandUser.ofEnvironment().isEmpty()) {
       return;
@@ -36,10 +34,8 @@ public final class DataPortAccess {
           }
           return;
         } catch (IOException | CommandFailure e) {
-          throw new CommandFailure(
-              ExitCode.FAILED,
-              "this command uses the data port, which is for administrators: " + e.getMessage(),
-              e);
+          throw CommandFailure.failed(
+              "this command uses the data port, which is for administrators: " + e.getMessage(), e);
         }
       }
     }

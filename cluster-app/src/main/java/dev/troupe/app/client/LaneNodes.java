@@ -3,7 +3,6 @@ package dev.troupe.app.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.place.RemoteAccess;
@@ -53,8 +52,7 @@ public final class LaneNodes {
       throw cluster.nobodyAnswers();
     }
     if (found.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "no node that answers has the role "
               + role
               + "; add it to troupe.node.roles, and restart the nodes");

@@ -3,7 +3,6 @@ package dev.troupe.app.client;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;
@@ -37,10 +36,8 @@ public final class NodeTls {
           ? Optional.of(ClientTls.trusting(file(node, SECTION + "tls.ca"), shown))
           : Optional.empty();
     } catch (BadTlsFile | ConfigException e) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--config: " + e.getMessage() + "; give the authority's certificate with --cacert",
-          e);
+      throw CommandFailure.usage(
+          "--config: " + e.getMessage() + "; give the authority's certificate with --cacert", e);
     }
   }
 

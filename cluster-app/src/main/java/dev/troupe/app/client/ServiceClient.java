@@ -80,8 +80,7 @@ public record ServiceClient(Place node, String role, Duration silence) {
     List<NodeView> playing = nodes.stream().filter(it -> it.services().has(role)).toList();
     if (playing.isEmpty()) {
       throw nodes.stream().anyMatch(NodeView::reachable)
-          ? new CommandFailure(
-              ExitCode.FAILED,
+          ? CommandFailure.failed(
               cluster.get(0).remote().isPresent()
                   ? "no running voter has the role %s: troupe.node.with adds it".formatted(role)
                   : "no running node of this machine has the role %s: `troupe up --with %<s` adds it"

@@ -3,7 +3,6 @@ package dev.troupe.app.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.process.Waits;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -62,8 +61,8 @@ final class CounterClient implements Closeable {
         count = due;
       }
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "WRONG: answer " + (count + 1) + " was due, but " + e.getMessage(), e);
+      throw CommandFailure.failed(
+          "WRONG: answer " + (count + 1) + " was due, but " + e.getMessage(), e);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.troupe.app.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.local.LocalCluster;
 import dev.troupe.app.place.Place;
@@ -65,7 +64,7 @@ public record GuestDemo(LocalCluster cluster, Screen screen) {
         return gateway;
       }
     }
-    throw new CommandFailure(ExitCode.FAILED, "the third node has no gateway");
+    throw CommandFailure.failed("the third node has no gateway");
   }
 
   private JsonNode takeOver(JsonNode before, GuestClient guests, CounterClient client) {
@@ -86,8 +85,7 @@ public record GuestDemo(LocalCluster cluster, Screen screen) {
     // The arbiter needs two of the three nodes at the next kill.
     cluster.awaitReady(cluster.startMissing(), LIMIT);
     if (!Waits.until(LIMIT, POLL, () -> guest(guests).path("state").asText().equals("protected"))) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "no new backup: " + GuestText.describe(guest(guests)));
+      throw CommandFailure.failed("no new backup: " + GuestText.describe(guest(guests)));
     }
     JsonNode after = guest(guests);
     screen.line(

@@ -1,7 +1,6 @@
 package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.GfsConnection;
@@ -70,7 +69,7 @@ record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) 
       watch(connection, job);
       return parts(connection.files());
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "the job could not be started: " + e, e);
+      throw CommandFailure.failed("the job could not be started: " + e, e);
     }
   }
 
@@ -126,7 +125,7 @@ record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) 
     long began = System.nanoTime();
     while (!job.phase().isLast()) {
       if (System.nanoTime() - began > LIMIT.toNanos() || !Waits.pause(TICK)) {
-        throw new CommandFailure(ExitCode.FAILED, job.job() + " is not done within " + LIMIT);
+        throw CommandFailure.failed(job.job() + " is not done within " + LIMIT);
       }
       boolean restarting = back != null && !back.isDone();
       try {
@@ -150,13 +149,13 @@ record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) 
     }
     screen.clear();
     if (job.phase() != JobPhase.DONE) {
-      throw new CommandFailure(ExitCode.FAILED, job.job() + " has failed: " + job.error());
+      throw CommandFailure.failed(job.job() + " has failed: " + job.error());
     }
     screen.line(
         String.format(Locale.ROOT, "Counted in %.1f s.", (System.nanoTime() - began) / 1e9));
     if (!mapKilled || !reduceKilled) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "the job was done before both nodes were killed: try more --megabytes");
+      throw CommandFailure.failed(
+          "the job was done before both nodes were killed: try more --megabytes");
     }
     join(back);
   }
@@ -180,7 +179,7 @@ record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) 
     } catch (CompletionException e) {
       throw e.getCause() instanceof CommandFailure known
           ? known
-          : new CommandFailure(ExitCode.FAILED, "a node did not come back: " + e.getCause(), e);
+          : CommandFailure.failed("a node did not come back: " + e.getCause(), e);
     }
   }
 

@@ -3,7 +3,6 @@ package dev.troupe.app.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.local.LocalCluster;
 import dev.troupe.app.place.Place;
@@ -52,8 +51,7 @@ record LeaderKill(LocalCluster cluster, Screen screen, Tally tally) {
         });
     return found
         .get()
-        .orElseThrow(
-            () -> new CommandFailure(ExitCode.FAILED, "no leader within " + ELECTION_LIMIT));
+        .orElseThrow(() -> CommandFailure.failed("no leader within " + ELECTION_LIMIT));
   }
 
   private void awaitElection(Place victim, long killed) {
@@ -69,8 +67,7 @@ record LeaderKill(LocalCluster cluster, Screen screen, Tally tally) {
     screen.line("  " + victim.name() + " is started again, on its own data");
     boolean back = Waits.until(RETURN_LIMIT, POLL, () -> applied(victim) >= target);
     if (!back) {
-      throw new CommandFailure(
-          ExitCode.FAILED, victim.name() + " has not caught up within " + RETURN_LIMIT);
+      throw CommandFailure.failed(victim.name() + " has not caught up within " + RETURN_LIMIT);
     }
     screen.line(
         "  %s has caught up, %s after the kill; in between the longest time without an "

@@ -1,7 +1,6 @@
 package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.local.LocalCluster;
 import dev.troupe.app.place.Place;
@@ -32,7 +31,7 @@ final class NodeKill {
   /** Kills the node with the master of GFS and the job's coordinator. */
   void masters(String when) {
     Waits.until(RETURN_LIMIT, POLL, () -> active().map(first::complete).isPresent());
-    first.completeExceptionally(new CommandFailure(ExitCode.FAILED, "no node has the master"));
+    first.completeExceptionally(CommandFailure.failed("no node has the master"));
     run(first.join(), "which has the master and the coordinator; " + when);
   }
 
@@ -79,13 +78,12 @@ final class NodeKill {
     screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));
     oneIsKilled = true;
     if (!Waits.until(RETURN_LIMIT, POLL, () -> !Processes.isAlive(process))) {
-      throw new CommandFailure(ExitCode.FAILED, victim.name() + " outlives SIGKILL");
+      throw CommandFailure.failed(victim.name() + " outlives SIGKILL");
     }
     failIfStopped();
     cluster.startMissing();
     if (!Waits.until(RETURN_LIMIT, POLL, () -> isReady(victim))) {
-      throw new CommandFailure(
-          ExitCode.FAILED, victim.name() + " is not back within " + RETURN_LIMIT);
+      throw CommandFailure.failed(victim.name() + " is not back within " + RETURN_LIMIT);
     }
     screen.line(
         String.format(
@@ -98,7 +96,7 @@ final class NodeKill {
   /** The demo itself never kills all nodes. */
   void failIfStopped() {
     if (cluster.file().places().stream().map(LocalCluster::process).allMatch(Optional::isEmpty)) {
-      throw new CommandFailure(ExitCode.FAILED, "somebody has stopped all nodes of the demo");
+      throw CommandFailure.failed("somebody has stopped all nodes of the demo");
     }
   }
 
@@ -113,8 +111,7 @@ final class NodeKill {
     return LocalCluster.process(victim)
         .orElseThrow(
             () ->
-                new CommandFailure(
-                    ExitCode.FAILED,
+                CommandFailure.failed(
                     victim.name()
                         + " has ended before the demo could kill it; run the demo again"));
   }

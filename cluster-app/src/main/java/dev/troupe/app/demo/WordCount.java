@@ -1,7 +1,6 @@
 package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.local.LocalCluster;
@@ -105,11 +104,10 @@ final class WordCount {
     long then = System.nanoTime();
     while (tally.acknowledged() < acknowledged && !allDone(work)) {
       if (System.nanoTime() > deadline || !Waits.pause(TICK)) {
-        throw new CommandFailure(
-            ExitCode.FAILED, "the count in the store is not done within " + LIMIT);
+        throw CommandFailure.failed("the count in the store is not done within " + LIMIT);
       }
       if (cluster.isDeserted()) {
-        throw new CommandFailure(ExitCode.FAILED, "somebody has stopped all nodes of the demo");
+        throw CommandFailure.failed("somebody has stopped all nodes of the demo");
       }
       long now = System.nanoTime();
       long count = tally.acknowledged();
@@ -146,7 +144,7 @@ final class WordCount {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       return cause instanceof CommandFailure known
           ? known
-          : new CommandFailure(ExitCode.FAILED, "a client gave up: " + cause, cause);
+          : CommandFailure.failed("a client gave up: " + cause, cause);
     }
   }
 }

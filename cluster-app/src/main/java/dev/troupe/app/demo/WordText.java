@@ -1,7 +1,6 @@
 package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +39,7 @@ record WordText(int files, byte[] bytes, List<String> words) {
     try (Stream<Path> walk = Files.walk(legal, FileVisitOption.FOLLOW_LINKS)) {
       return ofFiles(walk.filter(Files::isRegularFile).sorted().toList());
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "cannot read " + legal + ": " + e, e);
+      throw CommandFailure.failed("cannot read " + legal + ": " + e, e);
     }
   }
 

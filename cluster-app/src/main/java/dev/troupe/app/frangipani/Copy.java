@@ -3,7 +3,6 @@ package dev.troupe.app.frangipani;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.LocalNames;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Progress;
@@ -85,8 +84,7 @@ public final class Copy {
       add(new Step(Optional.of(from), to, FileKind.SYMLINK, 0));
     } else if (source.isOther() && links.length > 0) {
       if (((int) Files.getAttribute(from, "unix:mode", links) & S_IFMT) != FileKind.SOCKET.type()) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             from + " is a FIFO or a device: copy its folder with `cp -a` and `troupe fs mount`");
       }
       sockets.add(from);
@@ -112,8 +110,8 @@ public final class Copy {
     Optional<BasicFileAttributes> there = FileTrees.find(step.to(), NOFOLLOW_LINKS);
     boolean folder = step.kind() == FileKind.DIRECTORY;
     if (there.filter(old -> old.isOther() || old.isDirectory() != folder).isPresent()) {
-      throw new CommandFailure(
-          ExitCode.FAILED, step.to() + " exists, and is no " + (folder ? "folder" : "plain file"));
+      throw CommandFailure.failed(
+          step.to() + " exists, and is no " + (folder ? "folder" : "plain file"));
     } else if (there.isPresent() && !folder && !options.replace()) {
       throw FileTrees.exists(step.to());
     }
@@ -227,8 +225,7 @@ public final class Copy {
       action.run();
       return step;
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "cannot copy %s to %s: %s"
               .formatted(
                   step.from().map(Path::toString).orElse("standard input"),

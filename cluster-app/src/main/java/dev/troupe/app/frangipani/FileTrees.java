@@ -3,7 +3,6 @@ package dev.troupe.app.frangipani;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsGlob;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -70,7 +69,7 @@ public final class FileTrees {
   }
 
   static CommandFailure exists(Path path) {
-    return new CommandFailure(ExitCode.FAILED, path + " exists: -f replaces it");
+    return CommandFailure.failed(path + " exists: -f replaces it");
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.DraftNames;
-import dev.troupe.app.ExitCode;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.GfsException;
@@ -83,7 +82,7 @@ public record Download(GfsConnection connection) {
       return;
     }
     if (Files.exists(step.to()) && !overwrite) {
-      throw new CommandFailure(ExitCode.FAILED, step.to() + " is there already: -f overwrites it");
+      throw CommandFailure.failed(step.to() + " is there already: -f overwrites it");
     }
     Path folder = step.to().toAbsolutePath().getParent();
     Files.createDirectories(folder);
@@ -94,7 +93,7 @@ public record Download(GfsConnection connection) {
     } catch (UncheckedIOException e) {
       Files.deleteIfExists(part);
       String reason = e.getCause().getMessage();
-      throw new CommandFailure(ExitCode.FAILED, "cannot write " + step.to() + ": " + reason, e);
+      throw CommandFailure.failed("cannot write " + step.to() + ": " + reason, e);
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(part);
       throw e;

@@ -112,7 +112,7 @@ public final class StoreClient implements AutoCloseable {
     queued.add(0, raw("MULTI"));
     for (Object reply : (List<?>) execute(true, queued, raw("EXEC"))) {
       if (reply instanceof JedisDataException e) {
-        throw new CommandFailure(ExitCode.FAILED, words(e), e);
+        throw CommandFailure.failed(words(e), e);
       }
     }
   }
@@ -142,7 +142,7 @@ public final class StoreClient implements AutoCloseable {
         }
         disconnect();
         if (!isWorthARetry(e)) {
-          throw new CommandFailure(ExitCode.FAILED, words(e), e);
+          throw CommandFailure.failed(words(e), e);
         }
       }
     } while (!removed.containsAll(nodes) && System.nanoTime() < deadline && Waits.pause(PAUSE));
@@ -161,8 +161,7 @@ public final class StoreClient implements AutoCloseable {
 
   private CommandFailure notTrusted() {
     var first = untrusted.entrySet().iterator().next();
-    return new CommandFailure(
-        ExitCode.FAILED,
+    return CommandFailure.failed(
         "the certificate of %s is not trusted (--cacert names the authority): %s"
             .formatted(first.getKey(), first.getValue()));
   }

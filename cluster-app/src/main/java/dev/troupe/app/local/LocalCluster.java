@@ -78,8 +78,7 @@ public final class LocalCluster {
    */
   public synchronized Map<Place, Process> startMissing() {
     if (over) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "the cluster is being stopped, so no node was started");
+      throw CommandFailure.failed("the cluster is being stopped, so no node was started");
     }
     List<Place> missing = places.stream().filter(place -> process(place).isEmpty()).toList();
     missing.stream().filter(cluster.later().added()::contains).forEach(NodeFile::requireSameData);
@@ -87,8 +86,7 @@ public final class LocalCluster {
       takenForLong(place)
           .ifPresent(
               message -> {
-                throw new CommandFailure(
-                    ExitCode.FAILED, message + "; choose other ports with --base-port");
+                throw CommandFailure.failed(message + "; choose other ports with --base-port");
               });
     }
     Map<Place, Process> started = new LinkedHashMap<>();
@@ -143,8 +141,7 @@ public final class LocalCluster {
       }
       awaited.forEach(time::see);
       if (time.isOver() || !Waits.pause(POLL)) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             "not ready within " + limit.toSeconds() + " s: " + String.join(", ", unready));
       }
     }

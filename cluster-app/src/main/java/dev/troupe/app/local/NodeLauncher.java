@@ -1,7 +1,6 @@
 package dev.troupe.app.local;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.process.PidFile;
 import dev.troupe.app.spec.ServiceSpecs;
@@ -181,8 +180,7 @@ public record NodeLauncher(Optional<String> javaOptions) {
       PidFile.of(process.toHandle()).write(place.pidFile());
       return process;
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "cannot start " + place.name() + ": " + e.getMessage(), e);
+      throw CommandFailure.failed("cannot start " + place.name() + ": " + e.getMessage(), e);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.troupe.app.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.process.Processes;
@@ -82,8 +81,7 @@ public final class NodeStopper {
       }
     }
     if (failures.length() > 0) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "not all nodes have stopped: "
               + failures
               + ". Nothing is lost yet. Make room, and those nodes end by themselves; `troupe down --timeout 0` kills them, with what they could not save");

@@ -93,7 +93,7 @@ public final class AdminFile {
           ? Optional.of(new AdminFile(file.toAbsolutePath(), all.getConfig(SECTION)).find())
           : Optional.empty();
     } catch (ConfigException | InvalidPathException | BadTlsFile e) {
-      throw new CommandFailure(ExitCode.USAGE, "--config: " + file + ": " + e.getMessage(), e);
+      throw CommandFailure.usage("--config: " + file + ": " + e.getMessage(), e);
     }
   }
 

@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.disk.TextFiles;
 import java.io.ByteArrayInputStream;
@@ -79,10 +78,8 @@ public record LoginFile(List<String> hosts, int port, String authority, String u
       return found;
     } catch (ConfigException | CertificateException e) {
       // Its message may quote the secret.
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          file + " is no login, or is damaged; `troupe users add NAME --login FILE` writes one",
-          e);
+      throw CommandFailure.usage(
+          file + " is no login, or is damaged; `troupe users add NAME --login FILE` writes one", e);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
@@ -165,7 +164,7 @@ public final class JobStart {
           new CommandEntry(client.calls(), client.owner(), name, List.of(table), table)
               .during(work);
       if (result.get() == null) {
-        throw new CommandFailure(ExitCode.FAILED, end.job() + " has failed: " + end.error());
+        throw CommandFailure.failed(end.job() + " has failed: " + end.error());
       }
       return result.get();
     } catch (CompletionException e) {
@@ -210,7 +209,7 @@ public final class JobStart {
 
   /** A task has failed in this process. */
   public static CommandFailure failed(TaskFailure task) {
-    return new CommandFailure(
-        ExitCode.FAILED, (task.getMessage() + "\n" + task.fault().trace()).stripTrailing(), task);
+    return CommandFailure.failed(
+        (task.getMessage() + "\n" + task.fault().trace()).stripTrailing(), task);
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -49,8 +48,7 @@ public final class LocalJob {
     } catch (TaskFailure e) {
       throw JobStart.failed(e);
     } catch (OutOfMemoryError e) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "the job has run out of memory (%s): -D job.heap-megabytes=N on the command line gives a local run more"
               .formatted(e.getMessage()),
           e);

@@ -1,7 +1,6 @@
 package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.place.Place;
@@ -76,8 +75,7 @@ public final class MapReduceConnection implements AutoCloseable {
 
   private static List<NodeView> withMapReduce(List<NodeView> nodes) {
     if (nodes.stream().noneMatch(node -> node.services().has(MapReduceService.NAME))) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "no node that answers has the role "
               + MapReduceService.NAME
               + "; add it to troupe.node.roles, and restart the nodes");

@@ -58,7 +58,7 @@ public final class NodeProcess {
                       configFile.toAbsolutePath().normalize().toString()));
       settings = NodeSettings.of(config);
     } catch (BadSetting e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
+      throw CommandFailure.usage(e.getMessage(), e);
     }
     try (LockFile lock = lockFolder(settings.data());
         PortClaim ports = PortClaim.of(config, settings)) {
@@ -70,8 +70,7 @@ public final class NodeProcess {
       PortClaim.note(placed);
       runLocked(ports.config(), placed, factory, say);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "troupe.node.data: " + settings.data() + ": " + e, e);
+      throw CommandFailure.failed("troupe.node.data: " + settings.data() + ": " + e, e);
     }
   }
 
@@ -86,7 +85,7 @@ public final class NodeProcess {
       NodeSystem.auditSettings(config);
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
+      throw CommandFailure.usage(e.getMessage(), e);
     }
   }
 
@@ -98,8 +97,7 @@ public final class NodeProcess {
     if (settings.members().size() == 1
         && Files.exists(id)
         && (files == null || files.length == 0)) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "%s is missing or empty, so this node would found a new cluster beside its other data. Bring the journal back; or, to begin without it, delete %s"
               .formatted(journal, id));
     }
@@ -109,9 +107,7 @@ public final class NodeProcess {
     PrivateFolder.create(data);
     return LockFile.take(data.resolve("node.lock"))
         .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.FAILED, "troupe.node.data: another node is at work on " + data));
+            () -> CommandFailure.failed("troupe.node.data: another node is at work on " + data));
   }
 
   private static void checkPorts(NodeSettings settings) {
@@ -121,7 +117,7 @@ public final class NodeProcess {
     Ports.firstTaken(settings.bindHost(), place)
         .ifPresent(
             message -> {
-              throw new CommandFailure(ExitCode.FAILED, message);
+              throw CommandFailure.failed(message);
             });
   }
 

@@ -2,7 +2,6 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.audit.AuditLog;
 import dev.troupe.app.audit.AuditSettings;
 import dev.troupe.app.metrics.NodeMetrics;
@@ -87,7 +86,7 @@ public final class NodeSystem {
   /** Throws if the cluster version has ended this node, which no restart would mend. */
   static void requireVersion(ClusterVersion version) {
     if (version != null && version.whyEnded().isPresent()) {
-      throw new CommandFailure(ExitCode.FAILED, version.whyEnded().get());
+      throw CommandFailure.failed(version.whyEnded().get());
     }
   }
 

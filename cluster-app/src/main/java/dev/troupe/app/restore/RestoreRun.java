@@ -1,7 +1,6 @@
 package dev.troupe.app.restore;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.place.RestoreMark;
 import dev.troupe.app.place.RestoreMark.Source;
 import dev.troupe.app.place.RestoreMark.Stage;
@@ -44,7 +43,7 @@ public final class RestoreRun {
   }
 
   private static CommandFailure refusal(String why) {
-    return new CommandFailure(ExitCode.FAILED, "nothing was written: " + why);
+    return CommandFailure.failed("nothing was written: " + why);
   }
 
   /**
@@ -92,7 +91,7 @@ public final class RestoreRun {
   /** Opens the services with what they have, and returns their names. */
   public String abandon() throws IOException {
     if (mark.hasEnded()) {
-      throw new CommandFailure(ExitCode.FAILED, "the cluster has no unfinished restore");
+      throw CommandFailure.failed("the cluster has no unfinished restore");
     }
     String services = RestoreMark.listed(mark.source().services());
     move(mark.next(Stage.ABANDONED, id));

@@ -1,7 +1,6 @@
 package dev.troupe.app.routes;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.place.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ public final class AccountRefused extends IOException {
   /** Ends the command, unless its folder is ours and another cluster merely has the same ports. */
   public void endCommandIfMeant() {
     if (meant) {
-      throw new CommandFailure(ExitCode.FAILED, getMessage(), this);
+      throw CommandFailure.failed(getMessage(), this);
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.troupe.app.routes;
 
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.disk.TextFiles;
 import dev.troupe.app.place.Place;
@@ -70,7 +69,7 @@ public final class CommandUser {
       }
       return line;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.USAGE, source + ": cannot read " + file + ": " + e, e);
+      throw CommandFailure.usage(source + ": cannot read " + file + ": " + e, e);
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.troupe.app.routes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.place.Ports;
@@ -125,8 +124,7 @@ public final class NodeRoutes {
     }
     if (logsIn && http.getResponseCode() == HttpURLConnection.HTTP_FORBIDDEN) {
       try (InputStream refusal = http.getErrorStream()) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             "the cluster refuses this login: %s; ask an administrator for a new one"
                 .formatted(Json.MAPPER.readTree(refusal).path("error").asText()));
       }

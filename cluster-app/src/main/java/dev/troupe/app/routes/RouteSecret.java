@@ -1,7 +1,6 @@
 package dev.troupe.app.routes;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +51,7 @@ public record RouteSecret(Path data, String role) {
       if (!Files.isExecutable(data)) {
         return Optional.empty(); // the folder is private: the node says whether it demands a secret
       }
-      throw new CommandFailure(ExitCode.FAILED, role + ": run this as the node's user: " + e, e);
+      throw CommandFailure.failed(role + ": run this as the node's user: " + e, e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.app.setup;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.login.AdminFile;
 import dev.troupe.app.users.Credential;
@@ -199,8 +198,7 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
 
   private static void requireNew(Path folder) {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           folder
               + " exists, and init replaces no keys: name another folder, or see `troupe init --help`");
     }

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.node.ServiceCatalog;
 import dev.troupe.app.node.settings.Member;
@@ -102,7 +101,7 @@ public record ClusterPlan(
       return new ClusterPlan(
           voters, plan.getStringList("with"), plan.getInt("base-port"), plan.getString("data"));
     } catch (ConfigException e) {
-      throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
+      throw CommandFailure.usage(e.getMessage(), e);
     }
   }
 

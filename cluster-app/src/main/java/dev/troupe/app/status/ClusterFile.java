@@ -3,7 +3,6 @@ package dev.troupe.app.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.json.JsonTrees;
@@ -187,7 +186,7 @@ public record ClusterFile(
               Optional.ofNullable(json.path("javaOptions").textValue()),
               LaterNodes.read(json)));
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "cannot read " + file + ": " + e.getMessage(), e);
+      throw CommandFailure.failed("cannot read " + file + ": " + e.getMessage(), e);
     }
   }
 

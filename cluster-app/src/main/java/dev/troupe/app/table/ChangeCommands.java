@@ -3,7 +3,6 @@ package dev.troupe.app.table;
 import static dev.troupe.app.TextTable.count;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobStart;
@@ -85,15 +84,14 @@ final class ChangeCommands {
                     change.parameters(parameters),
                     watch);
         if (last.phase() == JobPhase.FAILED) {
-          throw new CommandFailure(
-              ExitCode.FAILED,
+          throw CommandFailure.failed(
               "%s is unchanged, as the job %s has failed: %s"
                   .formatted(table.path(), last.job(), last.error()));
         }
         return last;
       } catch (InterruptedException e) {
-        throw new CommandFailure(
-            ExitCode.FAILED, "the command was ended, and " + table.path() + " is unchanged", e);
+        throw CommandFailure.failed(
+            "the command was ended, and " + table.path() + " is unchanged", e);
       } finally {
         ended.complete(true);
       }

@@ -39,7 +39,7 @@ abstract class TableBase extends BaseCommand {
       }
       return ExitCode.OK;
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
-      throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+      throw CommandFailure.failed(e.getMessage(), e);
     } finally {
       out().flush();
     }

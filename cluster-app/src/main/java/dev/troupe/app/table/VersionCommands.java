@@ -4,7 +4,6 @@ import static dev.troupe.app.TextTable.count;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.mapreduce.task.files.FileTree;
@@ -147,8 +146,7 @@ final class VersionCommands {
       try {
         return OffsetDateTime.parse(time).toInstant();
       } catch (DateTimeParseException e) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
+        throw CommandFailure.usage(
             "--to-time takes a time with its offset, as in 2026-12-01T23:00Z, not '" + time + "'",
             e);
       }

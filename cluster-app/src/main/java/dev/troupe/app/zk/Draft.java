@@ -1,7 +1,6 @@
 package dev.troupe.app.zk;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.disk.Disk;
 import dev.troupe.zookeeper.backup.Backup;
 import java.io.BufferedInputStream;
@@ -36,7 +35,7 @@ public final class Draft implements AutoCloseable {
       try {
         return Backup.check(in);
       } catch (IOException e) {
-        throw new CommandFailure(ExitCode.FAILED, name + ": " + e.getMessage(), e);
+        throw CommandFailure.failed(name + ": " + e.getMessage(), e);
       }
     }
   }

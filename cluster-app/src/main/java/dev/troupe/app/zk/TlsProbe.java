@@ -3,7 +3,6 @@ package dev.troupe.app.zk;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.net.peer.AllowedAccounts;
 import dev.troupe.net.tls.ClientTls;
 import java.io.IOException;
@@ -38,7 +37,7 @@ record TlsProbe(String prefix, Optional<ClientTls> tls) {
       }
       reasons.add(server.getHostString() + ":" + server.getPort() + " " + reason.get());
     }
-    return Optional.of(new CommandFailure(ExitCode.FAILED, reasons.toString()));
+    return Optional.of(CommandFailure.failed(reasons.toString()));
   }
 
   private Optional<String> withTls(InetSocketAddress server) {

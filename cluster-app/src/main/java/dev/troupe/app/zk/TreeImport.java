@@ -1,7 +1,6 @@
 package dev.troupe.app.zk;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.zookeeper.backup.ApacheFolder;
 import dev.troupe.zookeeper.backup.Backup;
@@ -82,8 +81,7 @@ public final class TreeImport {
   /** The ancestors that a path lacks in the cluster. Ends the command if the path exists. */
   public static List<String> missingAncestors(ZkConnection cluster, String path) {
     if (!path.equals("/") && exists(cluster, path)) {
-      throw new CommandFailure(
-          ExitCode.FAILED, path + " exists already in the cluster; --to names another path");
+      throw CommandFailure.failed(path + " exists already in the cluster; --to names another path");
     }
     List<String> missing = new ArrayList<>();
     for (String above = Znodes.parent(path);
@@ -241,7 +239,7 @@ public final class TreeImport {
   }
 
   private static CommandFailure failure(String path, String why) {
-    return new CommandFailure(ExitCode.FAILED, "nothing was imported: " + path + ": " + why);
+    return CommandFailure.failed("nothing was imported: " + path + ": " + why);
   }
 
   /** A copy of such an entry would admit nobody. */

@@ -137,8 +137,8 @@ public final class ZkAdmin {
     try {
       json = Json.MAPPER.readTree(body);
     } catch (JsonProcessingException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, node.name() + " answers with status " + status + " and no JSON", e);
+      throw CommandFailure.failed(
+          node.name() + " answers with status " + status + " and no JSON", e);
     }
     if (status != HttpURLConnection.HTTP_OK || json.hasNonNull("error")) {
       String hint = status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; --auth names a user" : "";

@@ -164,7 +164,7 @@ final class SqlCommand extends ClusterCommand {
     if (exists && !Files.isRegularFile(name)) {
       throw CommandFailure.usage(name + " is not a regular file");
     } else if (exists && !replace) {
-      throw new CommandFailure(ExitCode.FAILED, name + " exists; --replace replaces it");
+      throw CommandFailure.failed(name + " exists; --replace replaces it");
     }
     Path file =
         exists
@@ -172,8 +172,7 @@ final class SqlCommand extends ClusterCommand {
             : name.toAbsolutePath().getParent().toRealPath().resolve(name.getFileName());
     for (Path log : List.of(Path.of(file + "-wal"), Path.of(file + "-journal"))) {
       if (Files.exists(log) && Files.size(log) > 0) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             "SQLite would apply " + log + " to the export and damage it: choose another name");
       }
     }

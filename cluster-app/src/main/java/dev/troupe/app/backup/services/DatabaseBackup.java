@@ -3,7 +3,6 @@ package dev.troupe.app.backup.services;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.aurora.SqlClient;
 import dev.troupe.app.backup.Clients;
 import dev.troupe.app.backup.GzipFile;
@@ -39,7 +38,7 @@ record DatabaseBackup(Path file, Selection selection, Clients clients)
       long bytes = header.length + in.transferTo(OutputStream.nullOutputStream());
       return new Report(GzipFile.time(file), bytes == 0 ? 0 : bytes / pageSize(header), bytes, 0);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, file + " is damaged: " + e, e);
+      throw CommandFailure.failed(file + " is damaged: " + e, e);
     }
   }
 
@@ -54,8 +53,7 @@ record DatabaseBackup(Path file, Selection selection, Clients clients)
   @Override
   public void requireFree(KnownCluster cluster) throws IOException {
     if (hasTables(new SqlClient(cluster, clients.screen()))) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "aurora has tables; nothing was written. Restore into an empty database, or add --resume to keep these tables and restore the other services");
     }
   }

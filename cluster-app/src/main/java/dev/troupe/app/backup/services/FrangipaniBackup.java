@@ -1,7 +1,6 @@
 package dev.troupe.app.backup.services;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry;
 import dev.troupe.app.backup.Entry.Kind;
@@ -210,8 +209,7 @@ final class FrangipaniBackup implements FileService {
   private void link(Entry entry) {
     FileStatus file = live.await(fs -> fs.stat(entry.target(), false));
     if (!file.modified().equals(Instant.parse(entry.modified()))) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "%s is a hard link to %s, which is not the saved file. Move that away, and add --resume"
               .formatted(entry.path(), entry.target()));
     }

@@ -91,7 +91,7 @@ final class ItemBackup implements ServiceBackup.Data {
     try {
       return report(read(page -> {}), 0);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, file + " is damaged: " + e, e);
+      throw CommandFailure.failed(file + " is damaged: " + e, e);
     }
   }
 
@@ -100,8 +100,7 @@ final class ItemBackup implements ServiceBackup.Data {
     var unused = secret(ChainsClient.node(cluster.places())); // before any service is written
     for (JsonNode chain : ChainsClient.ask(cluster.places(), "").path("chains")) {
       if (chain.path("items").asLong() > 0) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             "craq has items; nothing was written. Restore into empty chains, or add --resume to keep these items");
       }
     }
@@ -173,14 +172,14 @@ final class ItemBackup implements ServiceBackup.Data {
         } else if (answer.statusCode() != 503
             || System.nanoTime() - end > 0
             || !Waits.pause(Duration.ofMillis(200))) {
-          throw new CommandFailure(ExitCode.FAILED, "craq: " + new String(answer.body(), UTF_8));
+          throw CommandFailure.failed("craq: " + new String(answer.body(), UTF_8));
         }
       }
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "craq: the node does not answer: " + e, e);
+      throw CommandFailure.failed("craq: the node does not answer: " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCode.FAILED, "interrupted", e);
+      throw CommandFailure.failed("interrupted", e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup.services;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.Backup;
 import dev.troupe.app.backup.Clients;
 import dev.troupe.app.backup.Failures;
@@ -34,8 +33,7 @@ record KeyBackup(Path file, Selection selection, Clients clients) implements Ser
     try (FileChannel channel = FileChannel.open(file)) {
       return report(new Restore(channel, clients.screen()).header());
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, file + ": " + Failures.text(e) + "; nothing was written", e);
+      throw CommandFailure.failed(file + ": " + Failures.text(e) + "; nothing was written", e);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.app.backup.services;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.Clients;
 import dev.troupe.app.backup.GzipFile;
 import dev.troupe.app.backup.Report;
@@ -45,7 +44,7 @@ record TreeBackup(Path file, Selection selection, Clients clients) implements Se
     try {
       return report(count(selection::takes), 0);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, file + " is damaged: " + e, e);
+      throw CommandFailure.failed(file + " is damaged: " + e, e);
     }
   }
 
@@ -59,8 +58,7 @@ record TreeBackup(Path file, Selection selection, Clients clients) implements Se
     Set<String> live = livePaths(admin(cluster));
     long taken = count(path -> selection.takes(path) && live.contains(selection.moved(path)));
     if (taken > 0) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "zookeeper has "
               + taken
               + " of these znodes already; nothing was written. Delete them with `troupe zk rm -r`, or add --resume to keep them");

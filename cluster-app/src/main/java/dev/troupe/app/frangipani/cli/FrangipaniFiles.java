@@ -259,9 +259,9 @@ final class FrangipaniFiles implements RemoteFiles {
     } else if (failure instanceof UncheckedIOException wrapped) {
       return explain(wrapped.getCause());
     } else if (failure instanceof IOException io) {
-      throw new CommandFailure(ExitCode.FAILED, FileErrors.message(io), io);
+      throw CommandFailure.failed(FileErrors.message(io), io);
     } else if (failure instanceof FrangipaniException) {
-      throw new CommandFailure(ExitCode.FAILED, failure.getMessage(), failure);
+      throw CommandFailure.failed(failure.getMessage(), failure);
     } else if (failure instanceof InvalidPathException) {
       throw CommandFailure.usage(failure.getMessage());
     } else if (failure instanceof PatternSyntaxException pattern) {

@@ -53,9 +53,9 @@ final class FsMountCommands {
         result.put("folder", point.folder().toString());
         return work(point, new MountLosses(point));
       } catch (IOException e) {
-        throw new CommandFailure(ExitCode.FAILED, FileErrors.message(e), e);
+        throw CommandFailure.failed(FileErrors.message(e), e);
       } catch (FrangipaniException e) {
-        throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+        throw CommandFailure.failed(e.getMessage(), e);
       }
     }
 

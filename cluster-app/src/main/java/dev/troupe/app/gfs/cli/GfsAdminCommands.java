@@ -198,7 +198,7 @@ final class GfsAdminCommands {
                 now.remark().isEmpty() ? text : now.remark());
           }
           if (!Waits.pause(POLL)) {
-            throw new CommandFailure(ExitCode.FAILED, "interrupted");
+            throw CommandFailure.failed("interrupted");
           }
           now = GfsConnection.await(gfs.balance(threshold));
         }

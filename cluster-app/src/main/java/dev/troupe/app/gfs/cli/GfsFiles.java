@@ -5,7 +5,6 @@ import static dev.troupe.app.gfs.GfsConnection.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.DraftNames;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.files.CopyOptions;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.gfs.DeletionBatch;
@@ -58,7 +57,7 @@ record GfsFiles(
         }
       }
     }
-    throw new CommandFailure(ExitCode.FAILED, watch.tooFast().getMessage());
+    throw CommandFailure.failed(watch.tooFast().getMessage());
   }
 
   @Override
@@ -195,7 +194,7 @@ record GfsFiles(
   @Override
   public int explain(Exception failure) throws Exception {
     throw failure instanceof GfsException
-        ? new CommandFailure(ExitCode.FAILED, failure.getMessage(), failure)
+        ? CommandFailure.failed(failure.getMessage(), failure)
         : failure;
   }
 

@@ -1,7 +1,6 @@
 package dev.troupe.app.gfs.cli;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.files.FileCommand;
 import dev.troupe.app.files.RemoteFiles;
 import dev.troupe.app.gfs.GfsConnection;
@@ -82,7 +81,7 @@ final class GfsHeadCommand extends FileCommand {
     try {
       first = FirstRows.read(source, table, parameters, rows);
     } catch (FaultException | InvalidJobException | JobFilesException e) {
-      throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+      throw CommandFailure.failed(e.getMessage(), e);
     }
     first.addTo(result);
     List<String> lines = first.lines();

@@ -71,8 +71,8 @@ public final class ShardsCommand extends ClusterCommand {
     int most = client.hosting().isPresent() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
     List<String> names = ShardsClient.freeNames(client.placement().latest(), 1, most);
     if (names.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "the store has all its " + most + " groups, so no further one can join");
+      throw CommandFailure.failed(
+          "the store has all its " + most + " groups, so no further one can join");
     }
     return names;
   }
@@ -127,8 +127,7 @@ public final class ShardsCommand extends ClusterCommand {
           int number) {
     ShardConfiguration found = client().configuration("query", Map.of("number", number));
     if (found.number() != number) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "no configuration has that number; the configurations are 0 to " + found.number());
     }
     return print(found, List.of(), Optional.empty());

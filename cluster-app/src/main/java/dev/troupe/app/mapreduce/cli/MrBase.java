@@ -2,7 +2,6 @@ package dev.troupe.app.mapreduce.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.watch.KeptClient;
@@ -39,7 +38,7 @@ abstract class MrBase extends BaseCommand {
     try {
       return work.run();
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
-      throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+      throw CommandFailure.failed(e.getMessage(), e);
     } finally {
       out().flush();
     }

@@ -323,8 +323,7 @@ final class MrJobCommands {
         print(JobJson.of(job));
       }
       if (job.phase() == JobPhase.FAILED) {
-        throw new CommandFailure(
-            ExitCode.FAILED, "the job " + job.job() + " has failed: " + job.error());
+        throw CommandFailure.failed("the job " + job.job() + " has failed: " + job.error());
       }
       if (!json) {
         MrStatusCommands.print(out(), job);

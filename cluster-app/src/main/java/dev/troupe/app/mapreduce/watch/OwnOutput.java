@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobStart;
@@ -60,8 +59,7 @@ public final class OwnOutput {
     } else if (digest.equals(NONE)) {
       return false;
     } else if (!digest.equals(digestOf(folder)) || !folder.delete()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           folder.path()
               + " has changed since this session wrote it, so it stays; move or delete it, and save again");
     }

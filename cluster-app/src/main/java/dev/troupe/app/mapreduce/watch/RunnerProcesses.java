@@ -1,7 +1,6 @@
 package dev.troupe.app.mapreduce.watch;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.OwnThread;
 import dev.troupe.app.mapreduce.watch.Runner.Answer;
 import dev.troupe.app.mapreduce.watch.Runner.Order;
@@ -94,7 +93,7 @@ final class RunnerProcesses implements AutoCloseable {
     try {
       return latest.orders.join();
     } catch (CompletionException e) {
-      throw new CommandFailure(ExitCode.FAILED, "the JVM for the runs has ended at its start", e);
+      throw CommandFailure.failed("the JVM for the runs has ended at its start", e);
     }
   }
 

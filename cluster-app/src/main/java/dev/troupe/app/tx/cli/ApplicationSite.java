@@ -77,7 +77,7 @@ record ApplicationSite(Site site, Optional<LaneSettings.Tls> tls, Duration limit
     } catch (CompletionException e) {
       if (e.getCause() instanceof TxException refusal
           && refusal.reason() == TxException.Reason.REFUSED) {
-        throw new CommandFailure(ExitCode.FAILED, refusal.getMessage(), e);
+        throw CommandFailure.failed(refusal.getMessage(), e);
       }
       throw new CommandFailure(
           ExitCode.DEGRADED,

@@ -215,8 +215,7 @@ final class TxCommand implements Runnable {
         .println(
             "warning: if another site ends this transaction differently, half of it stays done, and nothing undoes that");
     if (!force) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "nothing is changed: bring the missing site back, or add --force if it is gone for good");
     }
     if (isGroup(site)) {

@@ -95,7 +95,7 @@ final class VmCommand extends ClusterCommand {
               Objects.requireNonNullElse(environment, List.of()),
               !noBackup);
     } catch (IllegalArgumentException wrong) {
-      throw new CommandFailure(ExitCode.USAGE, wrong.getMessage(), wrong);
+      throw CommandFailure.usage(wrong.getMessage(), wrong);
     }
     try (InputStream program = Files.newInputStream(file)) {
       return describe(client().run(guest, program, Files.size(file)));

@@ -2,7 +2,6 @@ package dev.troupe.app.zookeeper.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.options.BaseCommand;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
@@ -29,7 +28,7 @@ abstract class ZkBase extends BaseCommand {
       printResult();
       return status;
     } catch (ZooKeeperFailure.Refused refused) {
-      throw new CommandFailure(ExitCode.FAILED, explain(refused), refused);
+      throw CommandFailure.failed(explain(refused), refused);
     }
   }
 

@@ -148,8 +148,8 @@ final class ZkImportCommand extends ZkBase {
         OutputStream out = draft.write()) {
       return TreeImport.copy(connection, plan, out, screen, warnings);
     } catch (ZooKeeperFailure.Refused refused) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "nothing was imported: the source: " + refused.getMessage(), refused);
+      throw CommandFailure.failed(
+          "nothing was imported: the source: " + refused.getMessage(), refused);
     } finally {
       screen.clear();
     }

@@ -113,7 +113,7 @@ final class ZkReadCommands {
         stat =
             connection
                 .read(session -> session.exists(path))
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, path + ": no such znode"));
+                .orElseThrow(() -> CommandFailure.failed(path + ": no such znode"));
       }
       ObjectNode fields = json(stat);
       fields.properties().forEach(it -> say("%-15s %s", it.getKey(), it.getValue().asText()));

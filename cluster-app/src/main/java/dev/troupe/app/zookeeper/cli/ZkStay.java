@@ -54,8 +54,7 @@ final class ZkStay {
     for (long left = nanos; left > 0; left = nanos - (System.nanoTime() - start)) {
       Object event = events.poll(left, TimeUnit.NANOSECONDS);
       if (overrun) {
-        throw new CommandFailure(
-            ExitCode.FAILED,
+        throw CommandFailure.failed(
             "events come faster than they are read, so some were lost; watch fewer znodes, or write the output to a file");
       } else if (event == SessionState.CLOSED
           || (event instanceof WatchedEvent change && !goOn.test(change))) {

@@ -52,8 +52,7 @@ final class ZkWatchCommand extends ZkBase {
       stay.run(connection, screen(), this::print);
     }
     if (count != null && seen < count) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "only " + seen + " of " + count + " changes came in time; raise --for to wait longer");
     }
     return ExitCode.OK;

@@ -51,8 +51,7 @@ final class ZkWriteCommands {
     byte[] data =
         typed.equals(ZkBase.STANDARD) ? in.readNBytes(MAX_DATA_BYTES) : typed.getBytes(UTF_8);
     if (data.length >= MAX_DATA_BYTES) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
+      throw CommandFailure.failed(
           "a znode's data must be shorter than " + (MAX_DATA_BYTES >> 20) + " MiB");
     }
     return data;
