@@ -11,6 +11,7 @@ import dev.troupe.app.backup.FolderSave;
 import dev.troupe.app.backup.FormerFile;
 import dev.troupe.app.backup.Restore;
 import dev.troupe.app.backup.Selection;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.json.Json;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.options.BaseCommand;
@@ -126,16 +127,13 @@ final class BackupCommands {
 
     /** The file behind any links; a pipe or a device can be neither replaced nor read twice. */
     Path regularFile() throws IOException {
-      if (!Files.exists(file)) {
-        return file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
-      }
-      if (!Files.isRegularFile(file)) {
+      if (Files.exists(file) && !Files.isRegularFile(file)) {
         throw CommandFailure.usage(
             file
                 + " is not a regular file"
                 + (Files.isDirectory(file) ? "; --all takes a folder" : ""));
       }
-      return file.toRealPath();
+      return Disk.realPath(file);
     }
 
     Restore checked(Path name, FileChannel channel) {

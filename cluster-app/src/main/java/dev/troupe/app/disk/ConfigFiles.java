@@ -45,6 +45,11 @@ public final class ConfigFiles {
         : ConfigFactory.empty();
   }
 
+  /** What a file sets, if it is there, before the defaults of all modules. */
+  public static Config withDefaults(Path file) {
+    return parseIfThere(file).withFallback(ConfigFactory.defaultReference()).resolve();
+  }
+
   /** Replaces the substitutions that the file itself defines, and leaves the others open. */
   public static Config resolveOwn(Config parsed) {
     return parsed.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));

@@ -30,6 +30,13 @@ public final class Disk {
     return folder;
   }
 
+  /** The file behind any links. Only its folder need exist. */
+  public static Path realPath(Path file) throws IOException {
+    return Files.exists(file)
+        ? file.toRealPath()
+        : file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
+  }
+
   /** Forces a file's bytes, or a folder's names, to the disk. */
   public static void sync(Path fileOrFolder) throws IOException {
     try (FileChannel channel = FileChannel.open(fileOrFolder)) {

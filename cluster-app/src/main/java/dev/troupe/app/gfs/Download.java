@@ -46,6 +46,7 @@ public record Download(GfsConnection connection) {
    *
    * @param target a folder that is there, or that ends with {@code /}, gets them by their names;
    *     else it is the new name of the only source
+   * @param targetIsCopy the target is the new name even if it is a folder
    */
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy) {

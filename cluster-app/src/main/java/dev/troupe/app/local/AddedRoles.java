@@ -2,7 +2,6 @@ package dev.troupe.app.local;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.disk.ConfigFiles;
@@ -47,10 +46,7 @@ public final class AddedRoles {
   /** The roles that the cluster's common settings give its nodes. */
   public static List<String> configured(Path data) {
     try {
-      return ConfigFiles.parseIfThere(data.resolve(COMMON_FILE))
-          .withFallback(ConfigFactory.defaultReference())
-          .resolve()
-          .getStringList("troupe.node.roles");
+      return ConfigFiles.withDefaults(data.resolve(COMMON_FILE)).getStringList("troupe.node.roles");
     } catch (ConfigException e) {
       throw CommandFailure.usage(e.getMessage());
     }
@@ -62,8 +58,7 @@ public final class AddedRoles {
    */
   public static List<String> namedIn(Path file, Optional<String> node) {
     try {
-      Config config =
-          ConfigFiles.parseIfThere(file).withFallback(ConfigFactory.defaultReference()).resolve();
+      Config config = ConfigFiles.withDefaults(file);
       String name = node.orElse(config.getString("troupe.node.name"));
       String own = ConfigUtil.joinPath("troupe", "node", "members", name, "roles");
       List<String> keys =

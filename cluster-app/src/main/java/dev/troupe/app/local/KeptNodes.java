@@ -2,7 +2,6 @@ package dev.troupe.app.local;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.disk.ConfigFiles;
 import dev.troupe.app.place.Place;
@@ -60,9 +59,7 @@ public final class KeptNodes {
   }
 
   private static Config settings(ClusterFile cluster) {
-    return ConfigFiles.parseIfThere(cluster.data().resolve(AddedRoles.COMMON_FILE))
-        .withFallback(ConfigFactory.defaultReference())
-        .resolve();
+    return ConfigFiles.withDefaults(cluster.data().resolve(AddedRoles.COMMON_FILE));
   }
 
   /** Empty unless the masters are pinned. */

@@ -51,11 +51,6 @@ public final class JobClient implements AutoCloseable {
   private final JobCalls calls = Call.proxy(JobCalls.class, this::route);
 
   private JobClient(
-      Optional<SocketClient> socket, Optional<Place> page, Supplier<MapReduceConnection> connect) {
-    this(socket, page, connect, Optional.empty());
-  }
-
-  private JobClient(
       Optional<SocketClient> socket,
       Optional<Place> page,
       Supplier<MapReduceConnection> connect,
@@ -68,7 +63,7 @@ public final class JobClient implements AutoCloseable {
 
   /** Over this connection alone, which ends with {@link #close}. */
   public static JobClient of(MapReduceConnection connection) {
-    return new JobClient(Optional.empty(), connection.page(), () -> connection);
+    return new JobClient(Optional.empty(), connection.page(), () -> connection, Optional.empty());
   }
 
   /** Through a node where it can, and otherwise over a connection of its own. */
@@ -98,7 +93,9 @@ public final class JobClient implements AutoCloseable {
   static Optional<JobClient> through(
       Place node, SocketClient.Limits limits, Supplier<MapReduceConnection> otherwise) {
     return SocketClient.to(socketOf(node), limits)
-        .map(socket -> new JobClient(Optional.of(socket), Optional.of(node), otherwise));
+        .map(
+            socket ->
+                new JobClient(Optional.of(socket), Optional.of(node), otherwise, Optional.empty()));
   }
 
   private static Path socketOf(Place node) {

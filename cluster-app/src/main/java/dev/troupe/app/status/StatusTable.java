@@ -113,9 +113,7 @@ public final class StatusTable {
     List<List<String>> rows = new ArrayList<>();
     for (NodeView node : view.nodes()) {
       node.services()
-          .fields()
-          .forEachRemaining(
-              it -> rows.add(List.of(node.place().name(), it.getKey(), state(it.getValue()))));
+          .forEachEntry((name, it) -> rows.add(List.of(node.place().name(), name, state(it))));
     }
     return headed(SERVICES, rows);
   }
@@ -132,15 +130,13 @@ public final class StatusTable {
     StringBuilder text =
         new StringBuilder(
             service.path("ready").asBoolean() ? serves : service.path("problem").asText());
-    service
-        .fields()
-        .forEachRemaining(
-            it -> {
-              boolean shown = List.of("ready", "problem", "damage").contains(it.getKey());
-              if (!shown && it.getValue().isTextual()) {
-                text.append(", ").append(it.getKey()).append(' ').append(it.getValue().asText());
-              }
-            });
+    service.forEachEntry(
+        (key, value) -> {
+          boolean shown = List.of("ready", "problem", "damage").contains(key);
+          if (!shown && value.isTextual()) {
+            text.append(", ").append(key).append(' ').append(value.asText());
+          }
+        });
     return text.toString();
   }
 

@@ -166,10 +166,7 @@ final class SqlCommand extends ClusterCommand {
     } else if (exists && !replace) {
       throw CommandFailure.failed(name + " exists; --replace replaces it");
     }
-    Path file =
-        exists
-            ? name.toRealPath()
-            : name.toAbsolutePath().getParent().toRealPath().resolve(name.getFileName());
+    Path file = Disk.realPath(name);
     for (Path log : List.of(Path.of(file + "-wal"), Path.of(file + "-journal"))) {
       if (Files.exists(log) && Files.size(log) > 0) {
         throw CommandFailure.failed(

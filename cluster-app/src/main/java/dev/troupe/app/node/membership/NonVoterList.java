@@ -8,6 +8,7 @@ import dev.troupe.app.node.settings.NodeSettings;
 import dev.troupe.app.node.store.StoreHandover;
 import dev.troupe.app.spec.ServiceSpecs;
 import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.audit.Action;
@@ -47,16 +48,14 @@ public final class NonVoterList implements Extension {
   private static final String KEYS = "store-keys";
 
   private static final ExtensionId<NonVoterList> ID =
-      new ExtensionId<>() {
-        @Override
-        public NonVoterList createExtension(ActorSystem<?> system) {
-          Config config = system.settings().config();
-          return new NonVoterList(
-              Path.of(config.getString(NodeSettings.SECTION + ".data")),
-              name -> StoreHandover.holdsKeys(system, name),
-              Audit.get(system));
-        }
-      };
+      new NodeExtensionId<>(
+          system -> {
+            Config config = system.settings().config();
+            return new NonVoterList(
+                Path.of(config.getString(NodeSettings.SECTION + ".data")),
+                name -> StoreHandover.holdsKeys(system, name),
+                Audit.get(system));
+          });
 
   /** Of two entries for one name the greater one counts. */
   private static final Comparator<Entry> ORDER =

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.client.ShardsClient;
 import dev.troupe.app.json.Json;
+import dev.troupe.app.options.BaseCommand;
 import dev.troupe.app.options.LocalOptions;
 import dev.troupe.app.options.TimeLimit;
 import dev.troupe.net.LaneSettings;
@@ -25,12 +26,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Transactions that wait, in the store or in an application. */
 @Command(
@@ -43,7 +42,7 @@ import picocli.CommandLine.Spec;
           + "further HOST:PORT after a comma."
     },
     synopsisSubcommandLabel = "COMMAND")
-final class TxCommand implements Runnable {
+final class TxCommand extends BaseCommand {
   private static final String ROW = "%-34s %-12s %-10s %-21s %s%n";
 
   record Row(String id, String site, String state, String since, List<String> waitsFor) {
@@ -72,7 +71,6 @@ final class TxCommand implements Runnable {
 
   private record Listing(List<Unfinished> waiting, List<HeuristicOutcome> heuristics) {}
 
-  @Spec private CommandSpec spec;
   @Mixin private LocalOptions options;
 
   @Option(
@@ -92,7 +90,7 @@ final class TxCommand implements Runnable {
   private List<Path> tls;
 
   @Override
-  public void run() {
+  public Integer call() {
     throw new ParameterException(
         spec.commandLine(), "Missing command after `tx`: in-doubt, resolve or dismiss.");
   }
@@ -122,11 +120,11 @@ final class TxCommand implements Runnable {
         if (e.exitCode() != ExitCode.DEGRADED) {
           throw e;
         }
-        spec.commandLine().getErr().println(e.getMessage());
+        err().println(e.getMessage());
         silent.add(site);
       }
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (json) {
       out.println(
           Json.MAPPER
@@ -210,8 +208,7 @@ final class TxCommand implements Runnable {
       throw CommandFailure.usage(
           "a group of the store can only abort: the writes are with the coordinator. Give abort, or bring the coordinating group back");
     }
-    spec.commandLine()
-        .getErr()
+    err()
         .println(
             "warning: if another site ends this transaction differently, half of it stays done, and nothing undoes that");
     if (!force) {
@@ -224,8 +221,7 @@ final class TxCommand implements Runnable {
       TxId parsed = ApplicationSite.parsed("the id of a transaction", id, TxId::parse);
       application(site).ask((client, there) -> client.resolve(there, parsed, resolution));
     }
-    spec.commandLine().getOut().println(id + ": " + how.toLowerCase(Locale.ROOT) + " at " + site);
-    spec.commandLine().getOut().flush();
+    println(id + ": " + how.toLowerCase(Locale.ROOT) + " at " + site);
     return ExitCode.OK;
   }
 
@@ -250,8 +246,7 @@ final class TxCommand implements Runnable {
     }
     TxId parsed = ApplicationSite.parsed("the id of a transaction", id, TxId::parse);
     application(site).ask((client, there) -> client.dismiss(there, parsed));
-    spec.commandLine().getOut().println(id + ": dismissed at " + site);
-    spec.commandLine().getOut().flush();
+    println(id + ": dismissed at " + site);
     return ExitCode.OK;
   }
 

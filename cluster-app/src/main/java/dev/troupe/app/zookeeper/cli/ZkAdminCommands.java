@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.FormerFile;
+import dev.troupe.app.disk.Disk;
 import dev.troupe.app.zk.Draft;
 import dev.troupe.app.zk.ZkAdmin;
 import java.io.IOException;
@@ -27,12 +28,10 @@ final class ZkAdminCommands {
 
   /** The file behind any links; a pipe or a device can be neither replaced nor read twice. */
   private static Path regular(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
-    } else if (!Files.isRegularFile(file)) {
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw CommandFailure.usage("'" + file + "' is not a regular file");
     }
-    return file.toRealPath();
+    return Disk.realPath(file);
   }
 
   @Command(name = "sessions", description = "Lists the sessions of the whole group.")
