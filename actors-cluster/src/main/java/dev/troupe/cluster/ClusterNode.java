@@ -271,12 +271,6 @@ public final class ClusterNode implements Extension {
     version.setHost(() -> roster.get().awaiting(name(), listed), this::expel);
   }
 
-  /** See {@link ClusterVersion#refusal}; for the systems that do not know Raft. */
-  @InternalApi
-  public Optional<String> versionRefusal(int needed, String feature) {
-    return version.refusal(needed, feature);
-  }
-
   /** The cluster's version, as far as this node knows. */
   @InternalApi
   public int clusterVersion() {

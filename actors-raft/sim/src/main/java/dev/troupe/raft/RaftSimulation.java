@@ -1,7 +1,5 @@
 package dev.troupe.raft;
 
-import dev.troupe.testkit.sim.Shrinker;
-import dev.troupe.testkit.sim.ShrunkFailure;
 import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.Simulation;
 import java.time.Duration;
@@ -71,28 +69,6 @@ public final class RaftSimulation implements Simulation<RunReport> {
       int answered = (int) world.calls().stream().filter(call -> call.reply != null).count();
       return RunReport.of(world, world.calls().size(), answered, exercised);
     }
-  }
-
-  // This method and the next are declared here because compiled callers link to the return type.
-  @Override
-  public RunReport runAndShrink(long seed, int maxRuns, Duration maxTime, Runnable onPlay)
-      throws Exception {
-    return Simulation.super.runAndShrink(seed, maxRuns, maxTime, onPlay);
-  }
-
-  @Override
-  public RunReport runOnly(long seed, String keep) throws Exception {
-    return Simulation.super.runOnly(seed, keep);
-  }
-
-  /**
-   * Looks whether {@link #runOnly} can read it.
-   *
-   * @param keep events, as a {@link ShrunkFailure} names them
-   * @throws IllegalArgumentException if it cannot
-   */
-  public static void checkKeep(String keep) throws Exception {
-    Shrinker.checkKeep(keep);
   }
 
   private WorldParts parts(long seed) {

@@ -79,10 +79,6 @@ public final class RoundTrip {
   }
 
   /** Throws an {@link IllegalArgumentException} that names the field in which the copy differs. */
-  static void requireAlike(Object value, Object copy) {
-    requireAlike(value, copy, Use.KEPT);
-  }
-
   static void requireAlike(Object value, Object copy, Use use) {
     new RoundTrip(use).require(value, copy);
   }

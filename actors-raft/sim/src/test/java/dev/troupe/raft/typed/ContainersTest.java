@@ -43,15 +43,18 @@ class ContainersTest {
   }
 
   private static void assertRefused(Object value, Object copy, String how) {
-    assertThatThrownBy(() -> RoundTrip.requireAlike(new Box(value), new Box(copy)))
+    assertThatThrownBy(
+            () -> RoundTrip.requireAlike(new Box(value), new Box(copy), RoundTrip.Use.KEPT))
         .hasMessageContaining("Box.field " + how);
   }
 
   @Test
   void aCapacityCounts() {
     assertRefused(new LinkedBlockingQueue<>(3), new LinkedBlockingQueue<>(), "loses its capacity");
-    RoundTrip.requireAlike(new LinkedBlockingQueue<>(3), new LinkedBlockingQueue<>(3));
-    RoundTrip.requireAlike(new LinkedBlockingQueue<>(List.of(1)), new ArrayDeque<>(List.of(1)));
+    RoundTrip.requireAlike(
+        new LinkedBlockingQueue<>(3), new LinkedBlockingQueue<>(3), RoundTrip.Use.KEPT);
+    RoundTrip.requireAlike(
+        new LinkedBlockingQueue<>(List.of(1)), new ArrayDeque<>(List.of(1)), RoundTrip.Use.KEPT);
   }
 
   @Test

@@ -369,8 +369,9 @@ class RoundTripTest {
   void elementsWithoutAnOrderArePairedThoughTheirHashesCollide() {
     List<Object> words = List.of("Aa", "BB", 1L, 1);
     Set<Object> backwards = new LinkedHashSet<>(List.of(1, 1L, "BB", "Aa"));
-    RoundTrip.requireAlike(new HashSet<>(words), backwards);
-    assertThatThrownBy(() -> RoundTrip.requireAlike(Set.of("Aa", "x"), Set.of("BB", "x")))
+    RoundTrip.requireAlike(new HashSet<>(words), backwards, RoundTrip.Use.KEPT);
+    assertThatThrownBy(
+            () -> RoundTrip.requireAlike(Set.of("Aa", "x"), Set.of("BB", "x"), RoundTrip.Use.KEPT))
         .hasMessageContaining("comes back as BB");
   }
 

@@ -58,11 +58,6 @@ public final class KvSyntax {
     return List.copyOf(ALL.values());
   }
 
-  /** True if so many words fit an arity, which is negative for "at least". */
-  public static boolean fits(int arity, int words) {
-    return Command.fits(arity, words);
-  }
-
   /** Null if the store has no such command. */
   public static Form find(Words command) {
     String name = command.excerpt(0).toLowerCase(Locale.ROOT);

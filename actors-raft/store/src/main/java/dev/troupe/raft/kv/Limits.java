@@ -59,11 +59,4 @@ public final class Limits {
     return CommandException.refusal(
         "ERR the " + what + " is over the limit troupe.kv." + key + " = " + limit);
   }
-
-  /** Only database 0 exists. */
-  public static void database(Words c, int argument) throws CommandException {
-    if (c.integer(argument) != 0) {
-      throw new CommandException("ERR DB index is out of range");
-    }
-  }
 }

@@ -54,36 +54,18 @@ public final class ScriptEngine {
     }
   }
 
-  /** Compiles a script without running it. */
-  public Checked check(byte[] source) {
-    return check(source, new Budget());
-  }
-
   /** Compiles a script on a shared budget. A run on the same budget does not pay for that again. */
   public Checked check(byte[] source, Budget budget) {
     return compiled(source, budget).checked();
   }
 
   /**
-   * Runs a script. Each failure of the script, at compile time too, is an error reply.
+   * Runs a script on a budget that it shares with others, such as those of one transaction. Each
+   * failure of the script, at compile time too, is an error reply.
    *
    * @param seed where {@code math.random} starts
    * @param protocol 2 or 3: the version of RESP that the client speaks
    * @return one reply in RESP
-   */
-  public byte[] run(
-      byte[] source,
-      List<byte[]> keys,
-      List<byte[]> args,
-      long seed,
-      int protocol,
-      Commands commands) {
-    return run(source, keys, args, seed, protocol, commands, new Budget());
-  }
-
-  /**
-   * Runs a script on a budget that it shares with others, such as those of one transaction.
-   *
    * @throws Refusal if the budget {@linkplain Budget#raiseRefusals raises} them
    */
   public byte[] run(

@@ -12,7 +12,8 @@ class ScriptEngineTest {
 
   private String run(String source, int protocol, ScriptEngine.Commands commands) {
     return Values.text(
-        engine.run(Values.bytes(source), List.of(), List.of(), 1, protocol, commands));
+        engine.run(
+            Values.bytes(source), List.of(), List.of(), 1, protocol, commands, new Budget()));
   }
 
   @Test
@@ -67,11 +68,13 @@ class ScriptEngineTest {
 
   @Test
   void checkReportsFlagsAndErrors() {
-    assertThat(engine.check(Values.bytes("#!lua flags=no-writes\nreturn 1")).noWrites()).isTrue();
-    assertThat(engine.check(Values.bytes("return 1")).noWrites()).isFalse();
-    assertThat(engine.check(Values.bytes("#!lua flags=x\n")).error())
+    assertThat(
+            engine.check(Values.bytes("#!lua flags=no-writes\nreturn 1"), new Budget()).noWrites())
+        .isTrue();
+    assertThat(engine.check(Values.bytes("return 1"), new Budget()).noWrites()).isFalse();
+    assertThat(engine.check(Values.bytes("#!lua flags=x\n"), new Budget()).error())
         .isEqualTo("ERR Unexpected flag in script shebang: x");
-    assertThat(engine.check(Values.bytes("#!lua\nreturn +")).error())
+    assertThat(engine.check(Values.bytes("#!lua\nreturn +"), new Budget()).error())
         .isEqualTo("ERR Error compiling script (new function): user_script:2: unexpected symbol");
   }
 }

@@ -2,7 +2,6 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvSettings;
-import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.command.CollectionCommands;
 import dev.troupe.raft.kv.command.Command;
 import dev.troupe.raft.redis.resp.RespCommand;
@@ -53,7 +52,7 @@ record CommandSpec(
   }
 
   boolean fits(int arguments) {
-    return KvSyntax.fits(arity, arguments);
+    return Command.fits(arity, arguments);
   }
 
   /** True if a full store refuses it. */

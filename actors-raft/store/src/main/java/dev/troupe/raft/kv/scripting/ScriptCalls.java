@@ -168,7 +168,7 @@ final class ScriptCalls {
     if (selectRefused) {
       throw Missing.database(command);
     }
-    if (!KvSyntax.fits(form.arity(), command.count())) {
+    if (!Command.fits(form.arity(), command.count())) {
       throw new CommandException("ERR Wrong number of args calling Redis command from script");
     }
     if (form.flags().contains("noscript")) {
