@@ -181,7 +181,7 @@ public final class ShardAdmin {
 
   private CompletionStage<ShardMessage> send(String group, ShardMessage request) {
     CompletableFuture<ShardMessage> answer = new CompletableFuture<>();
-    calls.ask(group, request, calls.usualDeadline(), answer::complete);
+    calls.ask(group, request, answer::complete);
     return answer;
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.raft.apply;
 
 import dev.troupe.raft.log.SnapshotMeta;
+import dev.troupe.raft.snapshot.Crc32c;
 import dev.troupe.raft.snapshot.SnapshotFiles;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.function.LongConsumer;
-import java.util.zip.CRC32C;
 
 /** Reads a member's snapshots back (§7), and tells a bad disk from a bad snapshot. Blocks. */
 public final class SnapshotReader {
@@ -56,19 +56,16 @@ public final class SnapshotReader {
    */
   public static void verify(SnapshotFiles files, SnapshotMeta snapshot)
       throws IOException, Unusable {
-    CRC32C checksum = new CRC32C();
+    int checksum;
     try (InputStream file = files.open(snapshot)) {
-      byte[] buffer = new byte[BUFFER];
-      for (int read = file.read(buffer); read >= 0; read = file.read(buffer)) {
-        checksum.update(buffer, 0, read);
-      }
+      checksum = Crc32c.of(file);
     } catch (NoSuchFileException | FileNotFoundException e) {
       if (!files.isThere()) {
         throw new IOException("the folder of snapshots is not there", e); // mounted late, perhaps
       }
       throw new Unusable("it is not there", e);
     }
-    if ((int) checksum.getValue() != snapshot.checksum()) {
+    if (checksum != snapshot.checksum()) {
       throw new Unusable("it is damaged: its checksum is wrong", null);
     }
   }

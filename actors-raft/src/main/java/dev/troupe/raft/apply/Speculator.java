@@ -114,9 +114,7 @@ public final class Speculator {
       ClientMessage.Read read = query.read();
       RaftNetwork network = setup.network();
       network.toClient(
-          read.client(),
-          new ClientMessage.ReadRefused(
-              read.incarnation(), read.batch(), ClientMessage.Refusal.BUSY, Optional.empty(), 0));
+          read.client(), read.refused(ClientMessage.Refusal.BUSY, Optional.empty(), 0));
       member.tell(new QueriesRefused(read.client()));
       member.tell(new RaftApplier.Answered(read.queries().size()));
     } else if (message instanceof TakeSnapshot) {

@@ -2,7 +2,6 @@ package dev.troupe.raft.leader;
 
 import dev.troupe.raft.member.Member;
 import dev.troupe.raft.protocol.ClientMessage.Read;
-import dev.troupe.raft.protocol.ClientMessage.ReadRefused;
 import dev.troupe.raft.protocol.ClientMessage.Refusal;
 import dev.troupe.raft.protocol.RaftMessage.ReadIndex;
 import dev.troupe.raft.protocol.RaftMessage.ReadIndexReply;
@@ -127,8 +126,6 @@ public final class LeaderReads {
   }
 
   private void refuse(Read read, Refusal reason) {
-    me.sendToClient(
-        read.client(),
-        new ReadRefused(read.incarnation(), read.batch(), reason, Optional.empty(), 0));
+    me.sendToClient(read.client(), read.refused(reason, Optional.empty(), 0));
   }
 }

@@ -39,11 +39,21 @@ public sealed interface ClientMessage extends KryoMessage {
    */
   record Propose(
       String client, long term, long incarnation, long epoch, long frame, List<Numbered> commands)
-      implements Request {}
+      implements Request {
+
+    public FrameRefused refused(Refusal reason, Optional<String> leader, long leaderTerm) {
+      return new FrameRefused(incarnation, epoch, frame, reason, leader, leaderTerm);
+    }
+  }
 
   /** Queries to be answered from a state that has all that was committed at their arrival. */
   record Read(String client, long incarnation, long batch, List<byte[]> queries)
-      implements Request {}
+      implements Request {
+
+    public ReadRefused refused(Refusal reason, Optional<String> leader, long leaderTerm) {
+      return new ReadRefused(incarnation, batch, reason, leader, leaderTerm);
+    }
+  }
 
   /**
    * Asks for the next parts of a {@linkplain LargeReplies large reply}, which its session keeps.

@@ -38,9 +38,7 @@ final class Candidate extends Role {
     me.record(new RaftEvent.TermAdvanced(term)); // Figure 2, candidates: increment currentTerm
     me.record(new RaftEvent.VoteCast(term, me.self())); // vote for self
     me.flush();
-    me.timers() // reset election timer
-        .startSingleTimer(
-            MemberProtocol.Timeout.ELECTION, MemberProtocol.Timeout.ELECTION, me.electionTimeout());
+    startElectionTimer(); // reset election timer
     me.announce(name(), Optional.empty());
     RequestVote ask = ElectionRules.request(me.self(), me.state(), term, false, transfer);
     me.whenDurable(() -> ask(ask)); // send RequestVote RPCs to all other servers

@@ -95,12 +95,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
   private void refuseAsBusy(ClientMessage.Read read) {
     me.sendToClient(
         read.client(),
-        new ClientMessage.ReadRefused(
-            read.incarnation(),
-            read.batch(),
-            ClientMessage.Refusal.BUSY,
-            Optional.empty(),
-            me.state().term()));
+        read.refused(ClientMessage.Refusal.BUSY, Optional.empty(), me.state().term()));
   }
 
   @Override

@@ -26,7 +26,6 @@ import dev.troupe.raft.member.ClientStreams;
 import dev.troupe.raft.member.Compaction;
 import dev.troupe.raft.member.Member;
 import dev.troupe.raft.protocol.AdminMessage;
-import dev.troupe.raft.protocol.ClientMessage;
 import dev.troupe.raft.protocol.ClientMessage.Propose;
 import dev.troupe.raft.protocol.ClientMessage.Read;
 import dev.troupe.raft.protocol.ClientMessage.Refusal;
@@ -278,10 +277,7 @@ final class Leader extends Role {
   }
 
   private void refuse(Propose frame, Refusal reason) {
-    me.sendToClient(
-        frame.client(),
-        new ClientMessage.FrameRefused(
-            frame.incarnation(), frame.epoch(), frame.frame(), reason, Optional.empty(), 0));
+    me.sendToClient(frame.client(), frame.refused(reason, Optional.empty(), 0));
   }
 
   // ---- replies of followers

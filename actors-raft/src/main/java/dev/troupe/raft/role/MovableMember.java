@@ -23,11 +23,6 @@ import org.apache.pekko.actor.typed.Behavior;
  * and run once (§8) through all such changes. Call it from one thread at a time.
  */
 public final class MovableMember {
-  /** Runs on the member's thread, in whichever role it has. */
-  sealed interface Request extends Command {
-    Behavior<Command> at(Role role);
-  }
-
   private final ActorRef<Command> member;
   private final ActorRef<ClientCommand> client;
   private final GroupClient calls;
@@ -110,7 +105,7 @@ public final class MovableMember {
   }
 
   private record Change(long term, Configuration target, ActorRef<GroupAdmin.Reply> replyTo)
-      implements Request {
+      implements MemberControl.Request {
     @Override
     public Behavior<Command> at(Role role) {
       if (role.name() != RoleName.LEADER || role.me.state().term() != term) {
@@ -124,7 +119,7 @@ public final class MovableMember {
     }
   }
 
-  private record Erase(long term, long index, Runnable onBegin) implements Request {
+  private record Erase(long term, long index, Runnable onBegin) implements MemberControl.Request {
     @Override
     public Behavior<Command> at(Role role) {
       boolean addedAgain = MembershipRules.addedAgain(role.me.state(), role.me.self(), term, index);

@@ -26,19 +26,13 @@ final class PreCandidate extends Role {
 
   PreCandidate(Member me) {
     super(me);
-    startTimer();
+    startElectionTimer();
     me.announce(name(), Optional.empty());
     me.clockSync().beforeElection();
     me.founding().warnIfLong();
     long term = me.state().term() + 1;
     me.sendToVoters(ElectionRules.request(me.self(), me.state(), term, true, false));
     me.context().getSelf().tell(new VoteReply(me.self(), term, true, true)); // may be alone
-  }
-
-  private void startTimer() {
-    me.timers()
-        .startSingleTimer(
-            MemberProtocol.Timeout.ELECTION, MemberProtocol.Timeout.ELECTION, me.electionTimeout());
   }
 
   @Override
@@ -82,7 +76,7 @@ final class PreCandidate extends Role {
     boolean givesWay = hasMore || (hasAsMuch && ask.from().compareTo(me.self()) < 0);
     if (!hasMore && !hasAsMuch && me.electionTimeouts().isRepetition()) {
       me.electionTimeouts().reset(); // somebody is there again who cannot win: it is our turn
-      startTimer();
+      startElectionTimer();
     }
     return rival && givesWay ? Following.of(me, Optional.empty()) : this;
   }

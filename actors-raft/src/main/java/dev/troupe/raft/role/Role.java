@@ -103,7 +103,9 @@ public abstract class Role extends AbstractBehavior<Command> {
         .onMessage(RaftApplier.Answered.class, this::onAnswered)
         .onMessage(ClientMessage.Propose.class, this::onPropose)
         .onMessage(ClientMessage.Read.class, this::onRead)
-        .onMessage(ClientMessage.FetchReply.class, this::onFetchReply)
+        .onMessage(
+            ClientMessage.FetchReply.class,
+            staying(ask -> me.tellApplier(new RaftApplier.Fetch(ask))))
         .onMessage(MemberProtocol.Flush.class, m -> onFlush())
         .onMessage(MemberProtocol.Timeout.class, this::onTimeout)
         .onMessage(SnapshotReceiver.Written.class, this::onChunkWritten)
@@ -113,10 +115,10 @@ public abstract class Role extends AbstractBehavior<Command> {
         .onMessage(AdminMessage.ChangeMembers.class, this::onChangeMembers)
         .onMessage(AdminMessage.AlterMembers.class, this::onAlterMembers)
         .onMessage(AdminMessage.TransferLeadership.class, this::onTransferLeadership)
-        .onMessage(Succession.Overdue.class, late -> onSuccessionOverdue())
+        .onMessage(Succession.Overdue.class, staying(late -> me.succession().onOverdue()))
         .onMessage(AdminMessage.Ask.class, this::onAdminAsk)
-        .onMessage(AdminMessage.Answer.class, this::onAdminAnswer)
-        .onMessage(AdminDesk.MadeWay.class, this::onMadeWay)
+        .onMessage(AdminMessage.Answer.class, staying(answer -> me.desk().onAnswer(answer)))
+        .onMessage(AdminDesk.MadeWay.class, staying(way -> me.desk().onMadeWay(way, leader())))
         .onMessage(Speculator.Speculated.class, staying(this::onSpeculated))
         .onMessage(Speculator.Started.class, staying(started -> me.onSpeculates()))
         .onMessage(DivergenceFound.class, staying(found -> me.onDiverged(found, leader())))
@@ -129,7 +131,6 @@ public abstract class Role extends AbstractBehavior<Command> {
         .onMessage(
             FinalSnapshot.Take.class,
             staying(take -> me.finalSnapshot().step(take, this::handsOverForStop, this::transfer)))
-        .onMessage(MovableMember.Request.class, request -> request.at(this))
         .onMessage(MemberControl.Request.class, request -> request.at(this))
         .onSignal(Terminated.class, gone -> onChildStopped(gone))
         .onSignal(PreRestart.class, signal -> onFailure())
@@ -256,6 +257,10 @@ public abstract class Role extends AbstractBehavior<Command> {
   /** Called before another role takes over. */
   protected void leave() {}
 
+  final void startElectionTimer() {
+    me.timers().startSingleTimer(MemberProtocol.Timeout.ELECTION, me.electionTimeout());
+  }
+
   // ---- requests of other members
 
   private Behavior<Command> onRequestVote(RequestVote ask) {
@@ -380,26 +385,14 @@ public abstract class Role extends AbstractBehavior<Command> {
     if (me.identity().remembers() && me.frames().mayRefuse(frame)) {
       me.sendToClient(
           frame.client(),
-          new ClientMessage.FrameRefused(
-              frame.incarnation(),
-              frame.epoch(),
-              frame.frame(),
-              ClientMessage.Refusal.NOT_LEADER,
-              leader(),
-              me.state().term()));
+          frame.refused(ClientMessage.Refusal.NOT_LEADER, leader(), me.state().term()));
     }
     return this;
   }
 
   protected Behavior<Command> onRead(ClientMessage.Read read) {
     me.sendToClient(
-        read.client(),
-        new ClientMessage.ReadRefused(
-            read.incarnation(),
-            read.batch(),
-            ClientMessage.Refusal.NOT_LEADER,
-            leader(),
-            me.state().term()));
+        read.client(), read.refused(ClientMessage.Refusal.NOT_LEADER, leader(), me.state().term()));
     return this;
   }
 
@@ -436,21 +429,6 @@ public abstract class Role extends AbstractBehavior<Command> {
     return Behavior.interpretMessage(this, getContext(), command);
   }
 
-  private Behavior<Command> onSuccessionOverdue() {
-    me.succession().onOverdue();
-    return this;
-  }
-
-  private Behavior<Command> onAdminAnswer(AdminMessage.Answer answer) {
-    me.desk().onAnswer(answer);
-    return this;
-  }
-
-  private Behavior<Command> onMadeWay(AdminDesk.MadeWay way) {
-    me.desk().onMadeWay(way, leader());
-    return this;
-  }
-
   // ---- our own children and timers
 
   private Behavior<Command> onOfLife(Parent.OfLife message) {
@@ -485,11 +463,6 @@ public abstract class Role extends AbstractBehavior<Command> {
   protected Behavior<Command> onApplied(RaftApplier.Applied applied) {
     me.onApplied(applied);
     me.compaction().startIfDue(transfer());
-    return this;
-  }
-
-  private Behavior<Command> onFetchReply(ClientMessage.FetchReply ask) {
-    me.tellApplier(new RaftApplier.Fetch(ask));
     return this;
   }
 

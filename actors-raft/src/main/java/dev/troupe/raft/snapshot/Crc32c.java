@@ -21,12 +21,16 @@ public final class Crc32c {
   }
 
   public static int of(Path file) throws IOException {
-    CRC32C crc = new CRC32C();
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] buffer = new byte[1 << 16];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        crc.update(buffer, 0, read);
-      }
+      return of(in);
+    }
+  }
+
+  public static int of(InputStream in) throws IOException {
+    CRC32C crc = new CRC32C();
+    byte[] buffer = new byte[1 << 16];
+    for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+      crc.update(buffer, 0, read);
     }
     return (int) crc.getValue();
   }

@@ -228,11 +228,7 @@ public final class GroupHost extends AbstractBehavior<GroupHost.Command> {
     if (HostingRules.observe(hosting, nodes).version() != hosting.version()) {
       reporting = true;
       ActorRef<Command> self = getContext().getSelf();
-      calls.ask(
-          Shards.CONTROLLER,
-          new Observed(nodes),
-          calls.usualDeadline(),
-          answer -> self.tell(new Reported()));
+      calls.ask(Shards.CONTROLLER, new Observed(nodes), answer -> self.tell(new Reported()));
     }
   }
 

@@ -106,11 +106,7 @@ final class MemberMove {
   private Behavior<Command> ask(ShardMessage request, Function<Hosting, Behavior<Command>> next) {
     ActorRef<Command> self = context.getSelf();
     GroupCalls calls = new GroupCalls(groups, Runnable::run);
-    calls.ask(
-        Shards.CONTROLLER,
-        request,
-        calls.usualDeadline(),
-        answer -> self.tell(new Answered(answer)));
+    calls.ask(Shards.CONTROLLER, request, answer -> self.tell(new Answered(answer)));
     return Behaviors.receive(Command.class)
         .onMessage(
             Answered.class,

@@ -5,15 +5,20 @@ import dev.troupe.journal.disk.TextFile;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.role.MovableMember;
+import dev.troupe.shards.ShardSettings;
 import dev.troupe.shards.ShardSetup;
+import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.Shards;
 import dev.troupe.shards.protocol.Hosting;
 import dev.troupe.shards.router.Groups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,11 +60,14 @@ final class NodeMembers implements ShardSetup.Members {
     this.founders = new GroupFounders(node.settings(), addresses, raft);
   }
 
-  /** The first group, and all that this node has had before. */
-  Map<String, Map<String, String>> known() {
+  /** Starts the first group, and all that this node has had before. */
+  ShardedStore startStore(KvUsage usage) {
     Map<String, Map<String, String>> known = founders.known();
     known.put(Shards.FIRST_GROUP, host.firstVoters());
-    return known;
+    ShardSettings settings = ShardSettings.of(node.system().settings().config());
+    return ShardedStore.start(
+        node.system(),
+        new ShardSetup(settings, RaftClock.system(), new SecureRandom(), usage, known, this));
   }
 
   @Override

@@ -4,15 +4,12 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
-import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvUsage;
-import dev.troupe.shards.ShardSettings;
 import dev.troupe.shards.ShardSetup;
 import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.Shards;
 import dev.troupe.shards.router.Groups;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -51,19 +47,11 @@ public final class StoreForwarding implements StorePart {
   private volatile Map<String, String> voters = Map.of();
 
   private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage, NodeMembers own) {
-    ActorSystem<?> system = node.system();
     this.node = node;
     this.host = host;
-    this.raft = Raft.get(system);
-    this.setup =
-        new ShardSetup(
-            ShardSettings.of(system.settings().config()),
-            RaftClock.system(),
-            new SecureRandom(),
-            usage,
-            own.known(),
-            own);
-    this.store = ShardedStore.start(system, setup);
+    this.raft = Raft.get(node.system());
+    this.store = own.startStore(usage);
+    this.setup = store.known().setup;
   }
 
   public static StoreForwarding start(

@@ -3,18 +3,14 @@ package dev.troupe.shards.node;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
-import dev.troupe.raft.RaftClock;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.transport.MemberAddresses;
 import dev.troupe.raft.transport.MemberGate;
-import dev.troupe.shards.ShardSettings;
-import dev.troupe.shards.ShardSetup;
 import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.Shards;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,18 +38,13 @@ public final class StoreMembers implements StorePart {
   private StoreMembers(ClusterNode node, StoreHost host, KvUsage usage, boolean quick) {
     ActorSystem<?> system = node.system();
     Raft raft = Raft.get(system);
-    ShardSettings settings = ShardSettings.of(system.settings().config());
     this.node = node;
     this.host = host;
     this.usage = usage;
     this.maxBytes = KvSettings.of(system.settings().config()).maxBytes();
     this.own = new NodeMembers(node, host, quick);
     this.addresses = new MemberAddresses(node.name(), host.addresses(), host.joins());
-    this.store =
-        ShardedStore.start(
-            system,
-            new ShardSetup(
-                settings, RaftClock.system(), new SecureRandom(), usage, own.known(), own));
+    this.store = own.startStore(usage);
     this.upkeep = new GroupUpkeep(raft, node.name(), addresses, store);
   }
 

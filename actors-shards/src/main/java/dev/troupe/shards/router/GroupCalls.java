@@ -44,6 +44,10 @@ public record GroupCalls(Groups groups, Executor actor) {
     return now() - nanos > groups.setup.settings().slowAfter().toNanos();
   }
 
+  public void ask(String group, ShardMessage request, Consumer<ShardMessage> then) {
+    ask(group, request, usualDeadline(), then);
+  }
+
   public void ask(String group, ShardMessage request, long deadline, Consumer<ShardMessage> then) {
     GroupClient client = groups.client(group);
     if (client == null) {
@@ -83,7 +87,7 @@ public record GroupCalls(Groups groups, Executor actor) {
 
   /** For a request whose loss another actor mends. */
   void tell(String group, ShardMessage request) {
-    ask(group, request, usualDeadline(), answer -> {});
+    ask(group, request, answer -> {});
   }
 
   /**

@@ -171,7 +171,7 @@ public final class Mover {
   private Behavior<Command> ask(
       String group, ShardMessage step, Function<ShardMessage, Behavior<Command>> next) {
     ActorRef<Command> self = context.getSelf();
-    calls.ask(group, step, calls.usualDeadline(), answer -> self.tell(new Answered(answer)));
+    calls.ask(group, step, answer -> self.tell(new Answered(answer)));
     return Behaviors.receive(Command.class)
         .onMessage(
             Answered.class,

@@ -61,11 +61,7 @@ public final class Resolver extends AbstractBehavior<Resolver.Command> {
   private Behavior<Command> onCheck() {
     for (String group : groups.started()) {
       if (!group.equals(Shards.CONTROLLER) && groups.leads(group) && listing.add(group)) {
-        calls.ask(
-            group,
-            new ListUnfinished(true),
-            calls.usualDeadline(),
-            answer -> onListed(group, answer));
+        calls.ask(group, new ListUnfinished(true), answer -> onListed(group, answer));
       }
     }
     return this;
@@ -85,11 +81,7 @@ public final class Resolver extends AbstractBehavior<Resolver.Command> {
 
   private void inquire(InDoubt open) {
     String coordinator = open.committed() ? open.group() : open.waitsFor().get(0);
-    calls.ask(
-        coordinator,
-        new Inquire(open.id()),
-        calls.usualDeadline(),
-        answer -> onDecision(open, coordinator, answer));
+    calls.ask(coordinator, new Inquire(open.id()), answer -> onDecision(open, coordinator, answer));
   }
 
   private void onDecision(InDoubt open, String coordinator, ShardMessage answer) {
@@ -99,16 +91,13 @@ public final class Resolver extends AbstractBehavior<Resolver.Command> {
       getContext()
           .getLog()
           .info("transaction {} is overdue at {}: committed", open.id(), open.group());
-      Runnable forget =
-          () ->
-              calls.ask(
-                  coordinator, new Forget(open.id()), calls.usualDeadline(), any -> done.run());
+      Runnable forget = () -> calls.ask(coordinator, new Forget(open.id()), any -> done.run());
       calls.commit(open.id(), decision.changes(), forget, done);
     } else if (answer instanceof Committed || answer instanceof Aborted) {
       getContext()
           .getLog()
           .info("transaction {} is overdue at {}: released", open.id(), open.group());
-      calls.ask(open.group(), new Abort(open.id()), calls.usualDeadline(), any -> done.run());
+      calls.ask(open.group(), new Abort(open.id()), any -> done.run());
     } else {
       done.run();
     }

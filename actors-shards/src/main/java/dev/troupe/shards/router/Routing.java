@@ -267,7 +267,6 @@ final class Routing {
     calls.ask(
         groups.owner(shard),
         new Probe(shard),
-        calls.usualDeadline(),
         answer -> {
           if (answer instanceof WrongGroup wrong) {
             groups.learn(shard, wrong.place());

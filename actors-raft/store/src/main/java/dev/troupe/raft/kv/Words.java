@@ -62,4 +62,11 @@ public interface Words extends KvCommand.Arguments {
     }
     return number;
   }
+
+  /** Throws Redis' error for a wrong number of arguments unless there are so many words. */
+  default void requireCount(int words, String command) throws CommandException {
+    if (count() != words) {
+      throw CommandException.arity(command);
+    }
+  }
 }

@@ -21,17 +21,17 @@ final class ClientCommands {
   static void client(RedisConnection connection, RespCommand c) throws CommandException {
     ClientState client = connection.client();
     if (c.is(1, "id")) {
-      arguments(c, 2, "id");
+      c.requireCount(2, "client|id");
       connection.reply(Resp.integer(client.id));
     } else if (c.is(1, "getname")) {
-      arguments(c, 2, "getname");
+      c.requireCount(2, "client|getname");
       connection.reply(client.name.isEmpty() ? Resp.NULL : Resp.bulk(client.name));
     } else if (c.is(1, "setname")) {
-      arguments(c, 3, "setname");
+      c.requireCount(3, "client|setname");
       client.name = checkedName(c, 2, "Client names");
       connection.reply(Resp.OK);
     } else if (c.is(1, "setinfo")) {
-      arguments(c, 4, "setinfo");
+      c.requireCount(4, "client|setinfo");
       setInfo(client, c);
       connection.reply(Resp.OK);
     } else if (c.is(1, "list")) {
@@ -43,25 +43,18 @@ final class ClientCommands {
                   .map(ClientCommands::line)
                   .collect(Collectors.joining())));
     } else if (c.is(1, "info")) {
-      arguments(c, 2, "info");
+      c.requireCount(2, "client|info");
       client.lastCommand = "client|info";
       connection.reply(Resp.bulk(line(client)));
     } else if (c.is(1, "reply")) {
-      arguments(c, 3, "reply");
+      c.requireCount(3, "client|reply");
       setReplies(client, c);
       connection.reply(Resp.OK);
     } else if (c.is(1, "no-evict") || c.is(1, "no-touch")) {
-      arguments(c, 3, c.is(1, "no-evict") ? "no-evict" : "no-touch");
+      c.requireCount(3, c.is(1, "no-evict") ? "client|no-evict" : "client|no-touch");
       connection.reply(Resp.OK);
     } else {
       throw new CommandException("ERR unknown subcommand '" + c.excerpt(1) + "' of CLIENT");
-    }
-  }
-
-  private static void arguments(RespCommand c, int count, String subcommand)
-      throws CommandException {
-    if (c.count() != count) {
-      throw CommandException.arity("client|" + subcommand);
     }
   }
 

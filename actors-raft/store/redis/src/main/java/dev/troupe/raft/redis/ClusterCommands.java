@@ -71,17 +71,13 @@ final class ClusterCommands {
   }
 
   private static byte[] keySlot(RespCommand c) throws CommandException {
-    if (c.count() != 3) {
-      throw CommandException.arity("cluster|keyslot");
-    }
+    c.requireCount(3, "cluster|keyslot");
     return Resp.integer(Slots.of(c.bytes(2)));
   }
 
   /** Each node is a master. */
   private static byte[] replicas(SlotMap map, String what, RespCommand c) throws CommandException {
-    if (c.count() != 3) {
-      throw CommandException.arity("cluster|" + what);
-    }
+    c.requireCount(3, "cluster|" + what);
     if (map.nodes().stream().noneMatch(node -> node.id().equals(c.excerpt(2)))) {
       throw new CommandException("ERR Unknown node " + c.excerpt(2));
     }

@@ -24,9 +24,7 @@ final class SlotCommands {
   static void execute(RedisConnection connection, RespCommand c) throws CommandException {
     boolean counts = c.is(1, COUNT);
     String name = "cluster|" + (counts ? COUNT : KEYS);
-    if (c.count() != (counts ? 3 : 4)) {
-      throw CommandException.arity(name);
-    }
+    c.requireCount(counts ? 3 : 4, name);
     long slot = c.integer(2);
     long max = counts ? 0 : c.integer(3);
     if (slot < 0 || slot >= Slots.COUNT || max < 0) {

@@ -63,8 +63,7 @@ public final class KeySyntax {
     return ofKey(KvOp.TTL, KvCommand.DEADLINE, c, limits);
   }
 
-  private static byte[] ofKey(KvOp op, int flags, Words c, KvSettings limits)
-      throws CommandException {
+  static byte[] ofKey(KvOp op, int flags, Words c, KvSettings limits) throws CommandException {
     Limits.key(c, 1, limits);
     return encode(op, flags, 0, 0, c, 1, 2);
   }
@@ -304,9 +303,7 @@ public final class KeySyntax {
     if (!c.is(1, "encoding") && !c.is(1, "refcount")) {
       throw CommandException.subcommand(c, "OBJECT");
     }
-    if (c.count() != 3) {
-      throw CommandException.arity("object|" + c.excerpt(1).toLowerCase(Locale.ROOT));
-    }
+    c.requireCount(3, "object|" + c.excerpt(1).toLowerCase(Locale.ROOT));
     Limits.key(c, 2, limits);
     return encode(c.is(1, "encoding") ? KvOp.ENCODING : KvOp.REFCOUNT, c.bytes(2));
   }

@@ -35,9 +35,7 @@ public final class ScriptSyntax {
 
   public static byte[] script(Words c, KvSettings limits) throws CommandException {
     if (c.is(1, "load")) {
-      if (c.count() != 3) {
-        throw CommandException.arity("script|load");
-      }
+      c.requireCount(3, "script|load");
       return KvCommand.encode(
           KvOp.SCRIPT_LOAD,
           c.has(Revision.COLLECTIONS) ? Revision.COLLECTIONS.flag() : 0,

@@ -17,20 +17,15 @@ public final class StringSyntax {
   private StringSyntax() {}
 
   public static byte[] get(Words c, KvSettings limits) throws CommandException {
-    return ofKey(KvOp.GET, c, limits);
+    return KeySyntax.ofKey(KvOp.GET, 0, c, limits);
   }
 
   public static byte[] strlen(Words c, KvSettings limits) throws CommandException {
-    return ofKey(KvOp.STRLEN, c, limits);
+    return KeySyntax.ofKey(KvOp.STRLEN, 0, c, limits);
   }
 
   public static byte[] getdel(Words c, KvSettings limits) throws CommandException {
-    return ofKey(KvOp.GETDEL, c, limits);
-  }
-
-  private static byte[] ofKey(KvOp op, Words c, KvSettings limits) throws CommandException {
-    Limits.key(c, 1, limits);
-    return encode(op, 0, 0, 0, c, 1, 2);
+    return KeySyntax.ofKey(KvOp.GETDEL, 0, c, limits);
   }
 
   public static byte[] mget(Words c, KvSettings limits) throws CommandException {
