@@ -319,7 +319,9 @@ public final class Store {
   /** Removes the keys of a slot; the caller sees to their versions. */
   public void clear(int database, int slot) {
     int table = Key.table(database, slot);
-    drop(table, entry -> deadlines.move(table, entry.key, entry.deadline, NEVER));
+    if (table(table) != null) {
+      drop(table, entry -> deadlines.move(table, entry.key, entry.deadline, NEVER));
+    }
   }
 
   private void drop(int index, Consumer<Entry> each) {
