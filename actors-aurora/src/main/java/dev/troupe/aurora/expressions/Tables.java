@@ -5,6 +5,7 @@ import dev.troupe.aurora.expressions.Type.Origin;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Inference;
+import dev.troupe.aurora.types.TimeText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,8 +28,6 @@ final class Tables {
 
   private static final Pattern TIME =
       Pattern.compile("(?i)(?<!DEFAULT )'(\\d\\d(?:\\d\\d-|:)[-+:. TZ\\d]+)'");
-  private static final Pattern UTC_NOW =
-      Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
 
   /**
    * A column of a table or a query.
@@ -202,7 +201,7 @@ final class Tables {
     } else if (type.origin() != Origin.MONEY) {
       type = type.from(Origin.UNCHECKED_COLUMN);
     }
-    type = UTC_NOW.matcher(String.valueOf(row.get(2))).matches() ? inUtc(type) : type;
+    type = TimeText.UTC_NOW.matcher(String.valueOf(row.get(2))).matches() ? inUtc(type) : type;
     long hidden = (Long) row.get(3);
     return new Column((String) row.get(0), Term.of(type), hidden == 1, hidden > 1);
   }

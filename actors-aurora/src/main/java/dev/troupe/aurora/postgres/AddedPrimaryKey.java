@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
  * @param columns the rest of the statement, from the parenthesis on
  */
 record AddedPrimaryKey(String table, String columns) {
-  /** As SQLite words it for a declared column. */
-  static final String IS_NULL = "NOT NULL constraint failed: ";
-
   List<String> statements() {
     List<String> all = new ArrayList<>();
     all.add("CREATE UNIQUE INDEX " + named("_pkey") + " ON " + table + columns);
@@ -47,7 +44,7 @@ record AddedPrimaryKey(String table, String columns) {
   }
 
   private String check(String column) {
-    String why = IS_NULL + TokenEditor.unquoted(table) + "." + TokenEditor.unquoted(column);
+    String why = PgError.IS_NULL + TokenEditor.unquoted(table) + "." + TokenEditor.unquoted(column);
     return "SELECT RAISE(ABORT, %s) WHERE new.%s IS NULL;".formatted(Casts.literal(why), column);
   }
 

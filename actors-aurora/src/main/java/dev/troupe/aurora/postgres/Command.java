@@ -56,9 +56,6 @@ sealed interface Command {
 
   record CloseAll() implements Command {}
 
-  /** It has nothing to end, as there is no LISTEN. */
-  record Unlisten() implements Command {}
-
   /** COPY of a table. The names have no quotes, and no columns means all that are not generated. */
   record Copy(String table, List<String> columns, boolean inward, CopyRows.Format format)
       implements Command {}

@@ -98,11 +98,7 @@ final class Parameters {
   }
 
   static boolean isTemporal(int type) {
-    return type == DATE
-        || type == TIME
-        || type == TIMESTAMP
-        || type == TIMESTAMPTZ
-        || type == TIMETZ;
+    return declared(type).isTemporal();
   }
 
   /** Digits that a double would lose stay text, which a numeric column converts by itself. */

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 final class PgError extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  /** As SQLite words it for a declared column. The trigger of an added primary key says it too. */
+  static final String IS_NULL = "NOT NULL constraint failed: ";
+
   /** SQLite has one code for all of these, so its message tells. */
   private static final String[][] BY_MESSAGE = {
     {TypedSql.REFUSED, "0A000"},
@@ -128,7 +131,7 @@ final class PgError extends RuntimeException {
       case 3 -> "23503"; // FOREIGNKEY
       case 5 -> "23502"; // NOTNULL
       case 6, 8, 10 -> "23505"; // PRIMARYKEY, UNIQUE, ROWID
-      case 7 -> message.contains(AddedPrimaryKey.IS_NULL) ? "23502" : "P0001"; // TRIGGER
+      case 7 -> message.contains(IS_NULL) ? "23502" : "P0001"; // TRIGGER
       case 12 -> "42804"; // DATATYPE
       default -> "23000";
     };

@@ -211,8 +211,6 @@ final class Runner {
     } else if (command instanceof Command.CloseAll) {
       prepared.closePortals();
       return "CLOSE CURSOR ALL";
-    } else if (command instanceof Command.Unlisten) {
-      return "UNLISTEN";
     }
     return "";
   }

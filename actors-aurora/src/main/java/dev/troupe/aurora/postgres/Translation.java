@@ -64,7 +64,8 @@ final class Translation {
       case "SHOW" -> ended(new Command.Show(name()));
       case "DEALLOCATE" -> deallocate();
       case "CLOSE" -> in.take("ALL") ? ended(new Command.CloseAll()) : asItIs(Kind.OTHER, verb);
-      case "UNLISTEN" -> in.take("*") ? ended(new Command.Unlisten()) : asItIs(Kind.OTHER, verb);
+      // It has nothing to end, as there is no LISTEN.
+      case "UNLISTEN" -> in.take("*") ? ended(new Command.Done(verb)) : asItIs(Kind.OTHER, verb);
       case "CREATE" -> create();
       case "DROP" -> drop();
       case "ALTER" -> alter();

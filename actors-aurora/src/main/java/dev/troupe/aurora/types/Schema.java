@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Reads the columns of tables and indexes, in the order of their records. */
 final class Schema {
@@ -21,9 +20,6 @@ final class Schema {
   private static final String INDEX =
       "SELECT c.name, iif(i.cid = -1, 'INTEGER', c.type), i.coll, c.dflt_value FROM pragma_index_xinfo(?) i"
           + " LEFT JOIN pragma_table_xinfo(?) c USING (cid) ORDER BY i.seqno";
-
-  private static final Pattern UTC_NOW =
-      Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
 
   /**
    * The names are quoted. An index's rowid and expressions have the name null.
@@ -89,7 +85,7 @@ final class Schema {
 
   private static Value declared(String declaration, String initial) {
     Value value = new Value(SqlType.declared(declaration), List::of);
-    if (UTC_NOW.matcher(initial).matches()) {
+    if (TimeText.UTC_NOW.matcher(initial).matches()) {
       value.lends.addAll(List.of(Trait.MEETS_UTC, Trait.MOMENT));
     } else if (SqlType.isWide(declaration)) {
       value.lends.add(Trait.WIDE);

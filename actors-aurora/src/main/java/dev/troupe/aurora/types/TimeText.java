@@ -30,6 +30,10 @@ public record TimeText(LocalDateTime local, ZoneOffset zone, boolean hasDay, boo
   /** Ends the stored text of a TIMESTAMPTZ. It sorts before the point of a fraction. */
   public static final String UTC = "+00:00";
 
+  /** A column's default that writes the time in UTC. */
+  public static final Pattern UTC_NOW =
+      Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
+
   private static final String MIDNIGHT = "00:00:00.000000000";
 
   /** Empty for any other text, and for a day or hour that does not exist. */

@@ -18,17 +18,13 @@ final class RocksStore extends RocksRows implements Store {
   private final AtomicLong erasedBytes = new AtomicLong();
   private volatile BooleanSupplier takesWrites = () -> true;
 
-  private RocksStore(Path folder, VolumeSettings settings) {
+  RocksStore(Path folder, VolumeSettings settings) {
     super(
         folder,
         settings.storeCacheBytes(),
         settings.writeBufferBytes(),
         settings.keptFree(),
         usual -> usual);
-  }
-
-  static RocksStore open(Path folder, VolumeSettings settings) {
-    return new RocksStore(folder, settings);
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class VolumeSpace {
   }
 
   public Store openStore() {
-    RocksStore opened = RocksStore.open(folder, settings);
+    RocksStore opened = new RocksStore(folder, settings);
     opened.keepWithin(account);
     opened.takeWritesWhile(this::takesRedo);
     store = opened;

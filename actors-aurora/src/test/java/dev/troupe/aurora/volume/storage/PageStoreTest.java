@@ -38,7 +38,7 @@ class PageStoreTest {
     if (disk != null) {
       disk.close();
     }
-    disk = RocksStore.open(folder, SETTINGS);
+    disk = new RocksStore(folder, SETTINGS);
     return new PageStore(disk, KryoCodec.of(new VolumeKryo()));
   }
 
