@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.postgres.Comparisons.Bound;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.postgres.values.Argument;
+import dev.troupe.aurora.postgres.values.Parameters;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;

@@ -2,6 +2,9 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.Functions;
+import dev.troupe.aurora.postgres.values.Parameters;
+import dev.troupe.aurora.postgres.values.Temporals;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.types.SqlType;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.values.Reading;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.SqlType;

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.postgres.catalog.CatalogQuery;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.List;
 
 /** What a client's statement means here. {@link Translation} finds it out. */

@@ -5,6 +5,8 @@ import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.postgres.wire.Message;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;

@@ -4,6 +4,8 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.catalog.Quoting;
+import dev.troupe.aurora.postgres.values.Reading;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.SqlType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

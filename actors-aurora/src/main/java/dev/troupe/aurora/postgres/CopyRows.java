@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.wire.Message;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.postgres.catalog.Quoting;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.List;

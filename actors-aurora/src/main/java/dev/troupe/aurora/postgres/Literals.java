@@ -4,6 +4,7 @@ import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.Functions;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.postgres.values.Reading;
 import dev.troupe.aurora.tokens.TokenEditor;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

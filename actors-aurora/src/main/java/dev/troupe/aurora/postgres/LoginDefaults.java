@@ -3,6 +3,7 @@ package dev.troupe.aurora.postgres;
 import static dev.troupe.aurora.postgres.Variables.STYLE;
 import static dev.troupe.aurora.postgres.Variables.TYPES;
 
+import dev.troupe.aurora.postgres.values.TypeSettings;
 import java.util.Map;
 
 /**

@@ -3,6 +3,8 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.Comparisons.Comparison;
 import dev.troupe.aurora.postgres.Comparisons.Operand;
+import dev.troupe.aurora.postgres.values.Reading;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.SqlType;

@@ -3,7 +3,14 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.expressions.Declarations;
-import dev.troupe.aurora.postgres.TypeSettings.Style;
+import dev.troupe.aurora.postgres.values.Argument;
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.values.JsonArgument;
+import dev.troupe.aurora.postgres.values.Parameters;
+import dev.troupe.aurora.postgres.values.Reading;
+import dev.troupe.aurora.postgres.values.TypeSettings;
+import dev.troupe.aurora.postgres.values.TypeSettings.Style;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.Trait;

@@ -5,7 +5,12 @@ import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.engine.Limits;
 import dev.troupe.aurora.expressions.Declarations;
-import dev.troupe.aurora.postgres.TypeSettings.Style;
+import dev.troupe.aurora.postgres.values.Argument;
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.values.ResultTypes;
+import dev.troupe.aurora.postgres.values.TypeSettings.Style;
+import dev.troupe.aurora.postgres.wire.Formats;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.List;
 
 /** A statement with its arguments, and later with the rows that the client has yet to fetch. */

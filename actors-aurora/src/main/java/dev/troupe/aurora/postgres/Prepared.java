@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.Signature;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,6 +2,8 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.postgres.values.ResultTypes;
+import dev.troupe.aurora.postgres.values.TypeSettings;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Inference;
 import dev.troupe.aurora.types.Signature;

@@ -2,6 +2,10 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.Runner.Describe;
+import dev.troupe.aurora.postgres.values.Argument;
+import dev.troupe.aurora.postgres.wire.Formats;
+import dev.troupe.aurora.postgres.wire.Message;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;
 import java.util.Arrays;

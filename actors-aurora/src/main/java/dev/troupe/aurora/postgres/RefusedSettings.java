@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -3,6 +3,9 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.wire.Formats;
+import dev.troupe.aurora.postgres.wire.PgError;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.ongres.scram.common.ScramFunctions;
 import com.ongres.scram.common.ScramMechanism;
 import com.ongres.scram.common.StringPreparation;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.net.users.Verifier;
 import java.security.SecureRandom;
 import java.util.Base64;

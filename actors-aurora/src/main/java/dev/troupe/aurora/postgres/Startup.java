@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.postgres.wire.Message;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.restore.RestoreGate;
 import dev.troupe.net.users.Verifier;

@@ -1,6 +1,10 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.postgres.values.ColumnType;
+import dev.troupe.aurora.postgres.values.ResultTypes;
+import dev.troupe.aurora.postgres.values.TypeSettings;
+import dev.troupe.aurora.postgres.wire.Formats;
 import dev.troupe.aurora.tokens.Tokens;
 import dev.troupe.aurora.types.Signature;
 import java.util.Arrays;

@@ -3,6 +3,8 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.Command.Kind;
+import dev.troupe.aurora.postgres.values.TypeSettings;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -2,6 +2,7 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.postgres.Command.Kind;
 import dev.troupe.aurora.postgres.catalog.CatalogQuery;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.tokens.TokenEditor;
 import dev.troupe.aurora.tokens.Tokens;
 import java.util.ArrayList;

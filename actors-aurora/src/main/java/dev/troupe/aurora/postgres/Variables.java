@@ -3,6 +3,8 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.Declarations.StoredZone;
 import dev.troupe.aurora.expressions.SessionZone;
+import dev.troupe.aurora.postgres.values.TypeSettings;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

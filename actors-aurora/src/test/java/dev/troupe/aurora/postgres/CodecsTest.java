@@ -3,6 +3,10 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.aurora.postgres.values.Argument;
+import dev.troupe.aurora.postgres.values.Parameters;
+import dev.troupe.aurora.postgres.values.Reading;
+import dev.troupe.aurora.postgres.values.TypeSettings;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import java.math.BigDecimal;

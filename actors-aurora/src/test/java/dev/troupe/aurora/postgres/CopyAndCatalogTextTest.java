@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.port.Ports;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

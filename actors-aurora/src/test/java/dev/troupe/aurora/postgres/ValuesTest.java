@@ -3,6 +3,7 @@ package dev.troupe.aurora.postgres;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.aurora.postgres.values.Temporals;
 import dev.troupe.aurora.types.SqlType;
 import java.sql.Date;
 import java.sql.PreparedStatement;

@@ -1,19 +1,20 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.io.IOException;
 import java.util.List;
 
 /** Reads a parameter that was described as JSON, so that a client tells 7 from "7". */
-final class JsonArgument {
+public final class JsonArgument {
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonArgument() {}
 
-  /** The value's forms for {@link Binding}. An object or an array stays JSON's text. */
-  static List<Object> forms(String json) {
+  /** The value's forms for {@code Binding}. An object or an array stays JSON's text. */
+  public static List<Object> forms(String json) {
     try (JsonParser parser = JSON.createParser(json)) {
       JsonToken first = parser.nextToken();
       if (first == null

@@ -1,9 +1,10 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.Functions;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeText;
@@ -18,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a text by the type that statement and schema give its place. */
-record Reading(Signature.Parameter place, TypeSettings settings) {
-  static final Pattern NUMBER =
+public record Reading(Signature.Parameter place, TypeSettings settings) {
+  public static final Pattern NUMBER =
       Pattern.compile("[-+]?(([0-9]++\\.?+[0-9]*+|\\.[0-9]++)([eE][-+]?[0-9]++)?|Infinity|NaN)");
 
   /** A number as programs print it. Other texts, such as 007, are strings. */
@@ -30,20 +31,20 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   private static final Pattern TRUTH = Pattern.compile("t|f|true|false|TRUE|FALSE");
 
   /** The words that a BOOLEAN reads. */
-  static final Pattern BOOLEAN = Pattern.compile("(?i)t|true|y|yes|on|f|false|n|no|off");
+  public static final Pattern BOOLEAN = Pattern.compile("(?i)t|true|y|yes|on|f|false|n|no|off");
 
   /** A date or a timestamp without a zone, which sorts as a text even if it is no valid one. */
-  static final Pattern LOCAL_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T][0-9:.]++)?");
+  public static final Pattern LOCAL_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([ T][0-9:.]++)?");
 
   /** The spellings of a time that are not ISO 8601, and would sort far from it. */
-  static final Pattern OTHER_TIME =
+  public static final Pattern OTHER_TIME =
       Pattern.compile(
           "(?i)now|today|tomorrow|yesterday|epoch|\\d\\d?:[0-9:.]++ ?[ap]m"
               + "|(?!\\d{4}-\\d\\d-\\d\\d)\\d{1,4}([-/.])\\d\\d?\\1\\d{1,4}([ T].{1,40})?"
               + "|(?=.{0,40}\\d{4}).{0,16}\\b(jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec).{1,60}");
 
   /** The input of bytea: hexadecimal, or with at least one byte in octal. */
-  static final Pattern BYTES =
+  public static final Pattern BYTES =
       Pattern.compile("(?s)\\\\x\\p{XDigit}*+|(?:[^\\\\]++|\\\\\\\\)*+\\\\[0-3][0-7]{2}.*");
 
   /** The start of a timestamp. */
@@ -51,7 +52,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
       Pattern.compile("(?s)\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d.*");
 
   /** A parameter for which the client has declared no type. */
-  Argument untyped(String text) {
+  public Argument untyped(String text) {
     SqlType type = place.type();
     boolean zoned = !type.isTemporal() && !type.isNumber() && Temporals.hasZone(text);
     boolean isJdbc = settings.style() == TypeSettings.Style.JDBC;
@@ -112,7 +113,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   }
 
   /** A quoted literal. As in SQLite, it stays text unless the type of its place reads it. */
-  Argument literal(String text) {
+  public Argument literal(String text) {
     boolean isValue = place.has(Trait.STORED, Trait.COMPARED);
     boolean typed =
         isValue
@@ -170,13 +171,13 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   }
 
   /** A field of COPY for a column of numbers or times. */
-  static Object copied(String text, SqlType type) {
+  public static Object copied(String text, SqlType type) {
     Reading it = new Reading(Signature.Parameter.of(type), TypeSettings.PRINTED);
     return it.typed(text).orElseThrow(() -> it.invalid(text, "COPY it into a TEXT column")).value();
   }
 
   /** A value that the client has declared as text or as a time. */
-  Argument declared(String text, int oid) {
+  public Argument declared(String text, int oid) {
     if (Parameters.isTemporal(oid)) {
       return place.type().isNumber() ? unreadable(text) : asTime(text, oid);
     } else if (oid == Parameters.UUID_TYPE || place.type() == SqlType.UUID) {
@@ -234,7 +235,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   }
 
   /** An unchecked column stores it as it came, as rows that refer to it may have that spelling. */
-  static Argument uuid(String text) {
+  public static Argument uuid(String text) {
     if (!Functions.UUID.matcher(text).matches()) {
       return Argument.of(text);
     }
@@ -297,7 +298,7 @@ record Reading(Signature.Parameter place, TypeSettings settings) {
   }
 
   /** A number with digits that no double has stays a text, which the engine keeps or refuses. */
-  static Argument exactly(String text) {
+  public static Argument exactly(String text) {
     Object number = number(text);
     return number instanceof Double real
             && (text.length() > "123456789012345".length() || real == 0 || real.isInfinite())

@@ -1,4 +1,4 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.wire;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.expressions.ColumnTypes;
@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 /**
  * What a client gets as an ErrorResponse, with its SQLSTATE (Appendix A of PostgreSQL's manual).
  */
-final class PgError extends RuntimeException {
+public final class PgError extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /** As SQLite words it for a declared column. The trigger of an added primary key says it too. */
-  static final String IS_NULL = "NOT NULL constraint failed: ";
+  public static final String IS_NULL = "NOT NULL constraint failed: ";
 
   /** SQLite has one code for all of these, so its message tells. */
   private static final String[][] BY_MESSAGE = {
@@ -46,15 +46,15 @@ final class PgError extends RuntimeException {
       Pattern.compile(
           "(?i)\\b(pg_\\w|information_schema|current_(schema|user|role|catalog)|session_user)");
 
-  final String state;
+  public final String state;
 
   /** Whether the connection ends. */
-  final boolean fatal;
+  public final boolean fatal;
 
   /** The function in PostgreSQL's source by which drivers know the error; mostly empty. */
-  final String routine;
+  public final String routine;
 
-  PgError(String state, String message) {
+  public PgError(String state, String message) {
     this(state, message, false, "");
   }
 
@@ -65,36 +65,36 @@ final class PgError extends RuntimeException {
     this.routine = routine;
   }
 
-  static PgError fatal(String state, String message) {
+  public static PgError fatal(String state, String message) {
     return new PgError(state, message, true, "");
   }
 
-  static PgError violation(String message) {
+  public static PgError violation(String message) {
     return fatal("08P01", message);
   }
 
-  static PgError unsupported(String what) {
+  public static PgError unsupported(String what) {
     return new PgError("0A000", what + " is not supported");
   }
 
-  static PgError syntax(String message) {
+  public static PgError syntax(String message) {
     return new PgError("42601", message);
   }
 
   /** On this one drivers prepare their statement anew. */
-  static PgError staleDescription(String why) {
+  public static PgError staleDescription(String why) {
     return new PgError(
         "0A000", "cached plan must not change result type: " + why, false, "RevalidateCachedQuery");
   }
 
   /** Adds what works instead, if the statement seems to be written for PostgreSQL itself. */
-  PgError withDialect(String sql) {
+  public PgError withDialect(String sql) {
     boolean foreign =
         state.equals("42883") || (state.matches("42...|0A000") && CATALOGUE.matcher(sql).find());
     return foreign ? new PgError(state, getMessage() + DIALECT, fatal, routine) : this;
   }
 
-  static PgError of(SqlException failure) {
+  public static PgError of(SqlException failure) {
     String state =
         switch (failure.reason()) {
           case SQL, BAD_FILE -> ofSqlite(failure.code(), failure.getMessage());

@@ -1,8 +1,8 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.wire;
 
 /** Which values travel in binary form. No code means text, and a single one counts for all. */
-final class Formats {
-  static final Formats TEXT = new Formats(new boolean[0]);
+public final class Formats {
+  public static final Formats TEXT = new Formats(new boolean[0]);
 
   private final boolean[] binary;
 
@@ -10,7 +10,7 @@ final class Formats {
     this.binary = binary;
   }
 
-  static Formats read(Message message) {
+  public static Formats read(Message message) {
     boolean[] binary = new boolean[message.int16()];
     for (int i = 0; i < binary.length; i++) {
       int code = message.int16();
@@ -22,18 +22,18 @@ final class Formats {
     return new Formats(binary);
   }
 
-  void check(int values) {
+  public void check(int values) {
     if (binary.length > 1 && binary.length != values) {
       throw new PgError(
           "08P01", "bind message has " + binary.length + " formats for " + values + " values");
     }
   }
 
-  int count() {
+  public int count() {
     return binary.length;
   }
 
-  boolean isBinary(int index) {
+  public boolean isBinary(int index) {
     return binary.length > 0 && binary[binary.length == 1 ? 0 : index];
   }
 }

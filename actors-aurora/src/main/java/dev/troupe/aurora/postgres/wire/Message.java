@@ -1,4 +1,4 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,44 +7,44 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 
 /** A client's message without its length. To read beyond its end is fatal for the connection. */
-final class Message {
-  final char type;
+public final class Message {
+  public final char type;
   private final byte[] body;
   private int at;
 
-  Message(char type, byte[] body) {
+  public Message(char type, byte[] body) {
     this.type = type;
     this.body = body;
   }
 
-  int size() {
+  public int size() {
     return body.length;
   }
 
-  int int8() {
+  public int int8() {
     return Byte.toUnsignedInt(body[advance(1)]);
   }
 
   /** Without a sign: a statement may have 65,535 parameters. */
-  int int16() {
+  public int int16() {
     return (int8() << 8) | int8();
   }
 
-  int int32() {
+  public int int32() {
     return (int16() << 16) | int16();
   }
 
-  byte[] bytes(int length) {
+  public byte[] bytes(int length) {
     int from = advance(length);
     return Arrays.copyOfRange(body, from, at);
   }
 
-  byte[] rest() {
+  public byte[] rest() {
     return bytes(body.length - at);
   }
 
   /** Up to a zero byte. */
-  String string() {
+  public String string() {
     int end = at;
     while (end < body.length && body[end] != 0) {
       end++;
@@ -54,14 +54,14 @@ final class Message {
   }
 
   /** The same, but it is still there to be read. */
-  String peekString() {
+  public String peekString() {
     int from = at;
     String string = string();
     at = from;
     return string;
   }
 
-  void end() {
+  public void end() {
     if (at != body.length) {
       throw PgError.violation("invalid message format");
     }
@@ -76,7 +76,7 @@ final class Message {
   }
 
   /** Bytes that are no UTF-8 are refused, so that nothing is stored other than it was sent. */
-  static String text(byte[] bytes, int from, int length) {
+  public static String text(byte[] bytes, int from, int length) {
     String text = new String(bytes, from, length, UTF_8);
     if (text.indexOf('\uFFFD') >= 0) {
       try {

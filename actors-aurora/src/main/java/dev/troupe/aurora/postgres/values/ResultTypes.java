@@ -1,7 +1,7 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import dev.troupe.aurora.SqlColumn;
-import dev.troupe.aurora.postgres.TypeSettings.Style;
+import dev.troupe.aurora.postgres.values.TypeSettings.Style;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * Chooses the types that a client is told for a statement's columns. They come from the signature.
  * Values count only where it has no type, or where SQLite has stored others against it.
  */
-record ResultTypes(Signature signature, TypeSettings settings) {
-  ColumnType declared(String declaration) {
+public record ResultTypes(Signature signature, TypeSettings settings) {
+  public ColumnType declared(String declaration) {
     return of(new SqlColumn("", declaration), 0, List.of(), false);
   }
 
@@ -21,7 +21,7 @@ record ResultTypes(Signature signature, TypeSettings settings) {
    *
    * @param unbound whether the client asks before it has even sent the arguments
    */
-  ColumnType ahead(SqlColumn column, int index, boolean unbound) {
+  public ColumnType ahead(SqlColumn column, int index, boolean unbound) {
     ColumnType type = announced(column, index, unbound);
     if (type == null) {
       return is(Style.JSON) ? ColumnType.JSON : ColumnType.TEXT;
@@ -48,7 +48,7 @@ record ResultTypes(Signature signature, TypeSettings settings) {
   }
 
   /** With the first rows at hand. */
-  ColumnType of(SqlColumn column, int index, List<List<Object>> rows, boolean askedAhead) {
+  public ColumnType of(SqlColumn column, int index, List<List<Object>> rows, boolean askedAhead) {
     SqlType inferred = type(column, index);
     ColumnType type = announced(column, index, askedAhead);
     boolean open = type == null || type == ColumnType.BYTEA || inferred == SqlType.NUMBER;
@@ -75,14 +75,14 @@ record ResultTypes(Signature signature, TypeSettings settings) {
         : ColumnType.TEXT;
   }
 
-  boolean lacksSignature(List<SqlColumn> columns) {
+  public boolean lacksSignature(List<SqlColumn> columns) {
     return signature.columns().isEmpty()
         && !is(Style.PRINTED)
         && columns.stream().anyMatch(it -> it.declaredType().isEmpty());
   }
 
   /** Whether statement and schema leave the column's type to its values. */
-  boolean isOpen(SqlColumn column, int index) {
+  public boolean isOpen(SqlColumn column, int index) {
     SqlType type = type(column, index);
     return type == SqlType.NUMBER || ColumnType.of(type, settings.postgresTypes()) == null;
   }
@@ -98,15 +98,15 @@ record ResultTypes(Signature signature, TypeSettings settings) {
     return inferred == SqlType.BOOLEAN && !settings.postgresTypes() ? SqlType.BIT : inferred;
   }
 
-  /** An expression's name is its text, in which {@link Binding} may have replaced a parameter. */
-  static boolean isSame(SqlColumn one, SqlColumn other) {
+  /** An expression's name is its text, in which {@code Binding} may have replaced a parameter. */
+  public static boolean isSame(SqlColumn one, SqlColumn other) {
     return one.declaredType().equals(other.declaredType())
         && (one.name().equals(other.name())
             || (one.declaredType().isEmpty() && !one.name().matches("\\w*")));
   }
 
   /** False for rows that the client would misread with the type that it has been told. */
-  boolean fit(
+  public boolean fit(
       ColumnType told, SqlColumn column, List<List<Object>> rows, int index, boolean learnt) {
     boolean onlyBlobs = told == ColumnType.BYTEA && isOpen(column, index);
     for (List<Object> row : rows) {
@@ -120,7 +120,7 @@ record ResultTypes(Signature signature, TypeSettings settings) {
     return true;
   }
 
-  static boolean hasNumber(List<List<Object>> rows, int index) {
+  public static boolean hasNumber(List<List<Object>> rows, int index) {
     for (List<Object> row : rows) {
       if (row.get(index) instanceof Number) {
         return true;

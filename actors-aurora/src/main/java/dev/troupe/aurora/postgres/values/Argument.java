@@ -1,25 +1,26 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
+import dev.troupe.aurora.postgres.wire.PgError;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * The value of a parameter or a literal, as {@link Binding} puts it into its statement.
+ * The value of a parameter or a literal, as {@code Binding} puts it into its statement.
  *
  * @param forms the one to store, and then others under which rows may have the same value
  * @param remedy the cast for its other reading, if it needs one outside comparisons; else empty
  * @param either its two readings for a value without a type; mostly null
  * @param cast the type that only its value shows; mostly empty
  */
-record Argument(List<Object> forms, String remedy, Either either, String cast) {
-  record Either(String text, Object number) {}
+public record Argument(List<Object> forms, String remedy, Either either, String cast) {
+  public record Either(String text, Object number) {}
 
-  static Argument of(Object value) {
+  public static Argument of(Object value) {
     return ofForms(Collections.singletonList(value));
   }
 
-  static Argument ofForms(List<Object> forms) {
+  public static Argument ofForms(List<Object> forms) {
     return new Argument(forms, "", null, "");
   }
 
@@ -27,12 +28,12 @@ record Argument(List<Object> forms, String remedy, Either either, String cast) {
     return new Argument(List.of(text), "", null, type);
   }
 
-  Object value() {
+  public Object value() {
     return forms.get(0);
   }
 
   /** The first or last of the forms next to its value. One such as 2024/3/1 sorts elsewhere. */
-  Object outermost(boolean last) {
+  public Object outermost(boolean last) {
     if (!(value() instanceof String own)) {
       return value();
     }
@@ -46,17 +47,17 @@ record Argument(List<Object> forms, String remedy, Either either, String cast) {
   }
 
   /** Its form of this class, or else its value. */
-  Object as(Class<?> kind) {
+  public Object as(Class<?> kind) {
     return forms.stream().filter(kind::isInstance).findFirst().orElse(value());
   }
 
   /** Whether it needs no change of the statement. */
-  boolean isPlain() {
+  public boolean isPlain() {
     return forms.size() == 1 && remedy.isEmpty() && either == null && cast.isEmpty();
   }
 
   /** The error for a place where its readings differ, and no row tells which one is meant. */
-  PgError ambiguous(String name) {
+  public PgError ambiguous(String name) {
     return new PgError(
         "42P18",
         "%1$s has no type, and its value can be read in two ways; CAST it, as CAST(%1$s AS TEXT) or %2$s"

@@ -1,4 +1,4 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import dev.troupe.aurora.expressions.Declarations;
 import dev.troupe.aurora.expressions.Declarations.StoredZone;
@@ -12,15 +12,15 @@ import java.util.List;
  * @param dates the value of {@code postgres_types}
  * @param session what the engine must know of the session
  */
-record TypeSettings(Style style, String dates, Declarations session) {
-  static final TypeSettings PRINTED =
+public record TypeSettings(Style style, String dates, Declarations session) {
+  public static final TypeSettings PRINTED =
       new TypeSettings(
           Style.PRINTED,
           "off",
           new Declarations(StoredZone.CHECKED, ZoneOffset.UTC, false, List.of()));
 
   /** The values of {@code type_style}. */
-  enum Style {
+  public enum Style {
     PLAIN,
     /** Each parameter has its column's type, for drivers that bind no value to {@code cstring}. */
     STRICT,
@@ -35,11 +35,11 @@ record TypeSettings(Style style, String dates, Declarations session) {
   }
 
   /** Whether dates, times and UUIDs have PostgreSQL's types, as parameters and as results. */
-  boolean postgresTypes() {
+  public boolean postgresTypes() {
     return dates.equals("on") || (style == Style.NUMERIC && dates.equals("auto"));
   }
 
-  Declarations declarations(List<SqlType> parameters) {
+  public Declarations declarations(List<SqlType> parameters) {
     return new Declarations(
         session.storedZone(), session.zone(), session.checksTypes(), parameters);
   }

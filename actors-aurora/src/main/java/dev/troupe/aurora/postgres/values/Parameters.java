@@ -1,8 +1,10 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.aurora.postgres.wire.Message;
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.SqlType;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
@@ -15,27 +17,27 @@ import java.util.Locale;
 import java.util.UUID;
 
 /** Turns the values that a client sends into SQLite's: Long, Double, String or bytes. */
-final class Parameters {
-  static final int UNSPECIFIED = 0;
-  static final int BOOL = 16;
-  static final int BYTEA = 17;
-  static final int INT8 = 20;
+public final class Parameters {
+  public static final int UNSPECIFIED = 0;
+  public static final int BOOL = 16;
+  public static final int BYTEA = 17;
+  public static final int INT8 = 20;
   static final int INT4 = 23;
-  static final int TEXT = 25;
-  static final int JSON = 114;
-  static final int FLOAT8 = 701;
+  public static final int TEXT = 25;
+  public static final int JSON = 114;
+  public static final int FLOAT8 = 701;
   static final int DATE = 1082;
   static final int TIME = 1083;
-  static final int TIMESTAMP = 1114;
-  static final int TIMESTAMPTZ = 1184;
+  public static final int TIMESTAMP = 1114;
+  public static final int TIMESTAMPTZ = 1184;
   static final int TIMETZ = 1266;
-  static final int NUMERIC = 1700;
-  static final int VARCHAR = 1043;
+  public static final int NUMERIC = 1700;
+  public static final int VARCHAR = 1043;
 
   /** Text that no type has read yet. Drivers write any value for it. */
-  static final int CSTRING = 2275;
+  public static final int CSTRING = 2275;
 
-  static final int UUID_TYPE = 2950;
+  public static final int UUID_TYPE = 2950;
 
   private static final int NAME = 19;
   private static final int INT2 = 21;
@@ -51,7 +53,7 @@ final class Parameters {
 
   private Parameters() {}
 
-  static Object decode(int type, boolean binary, byte[] bytes) {
+  public static Object decode(int type, boolean binary, byte[] bytes) {
     try {
       return binary ? ofBinary(type, bytes) : ofText(type, Message.text(bytes, 0, bytes.length));
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException e) {
@@ -59,7 +61,7 @@ final class Parameters {
     }
   }
 
-  static Object ofText(int type, String text) {
+  public static Object ofText(int type, String text) {
     try {
       return parse(type, text);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -68,7 +70,7 @@ final class Parameters {
     }
   }
 
-  static String shown(String text) {
+  public static String shown(String text) {
     return text.length() > 40 ? text.substring(0, 40) + "..." : text;
   }
 
@@ -84,7 +86,7 @@ final class Parameters {
   }
 
   /** The type of a declared parameter, as far as expressions depend on it. */
-  static SqlType declared(int type) {
+  public static SqlType declared(int type) {
     return switch (type) {
       case INT2, INT4, INT8 -> SqlType.INTEGER;
       case FLOAT4, FLOAT8 -> SqlType.REAL;
@@ -97,7 +99,7 @@ final class Parameters {
     };
   }
 
-  static boolean isTemporal(int type) {
+  public static boolean isTemporal(int type) {
     return declared(type).isTemporal();
   }
 

@@ -1,10 +1,11 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import static dev.troupe.aurora.types.TimeText.EPOCH;
 import static dev.troupe.aurora.types.TimeText.FORM;
 import static dev.troupe.aurora.types.TimeText.UTC;
 import static java.time.temporal.ChronoUnit.MICROS;
 
+import dev.troupe.aurora.postgres.wire.PgError;
 import dev.troupe.aurora.types.SqlType;
 import dev.troupe.aurora.types.TimeText;
 import java.time.DateTimeException;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Converts dates and times between PostgreSQL's forms and the text that SQLite's functions read.
  */
-final class Temporals {
+public final class Temporals {
   private static final LocalDateTime FIRST = LocalDateTime.of(1, 1, 1, 0, 0);
   private static final LocalDateTime LAST = FIRST.withYear(10_000).minus(1, MICROS);
 
@@ -108,7 +109,7 @@ final class Temporals {
   }
 
   /** As PostgreSQL's cast, but that the engine gives a TIMESTAMPTZ the session's zone. */
-  static String convert(String text, SqlType type) {
+  public static String convert(String text, SqlType type) {
     TimeText it =
         respelled(text, type)
             .flatMap(TimeText::parse)
@@ -120,7 +121,7 @@ final class Temporals {
   }
 
   /** A stored value as this type, unless it is none or would lose a part. */
-  static Optional<LocalDateTime> stored(Object value, SqlType type) {
+  public static Optional<LocalDateTime> stored(Object value, SqlType type) {
     Optional<TimeText> read = value instanceof String text ? parse(text, type) : Optional.empty();
     return switch (type) {
       case DATE -> read.map(TimeText::local).filter(it -> it.toLocalTime().toNanoOfDay() == 0);
@@ -134,14 +135,14 @@ final class Temporals {
   }
 
   /** Days for a date, and otherwise microseconds, since the year 2000. */
-  static long binary(LocalDateTime value, SqlType type) {
+  public static long binary(LocalDateTime value, SqlType type) {
     Duration since = Duration.between(EPOCH, value);
     return type == SqlType.DATE
         ? since.toDays()
         : since.toSeconds() * 1_000_000 + since.toNanosPart() / 1_000;
   }
 
-  static String ofBinary(long count, SqlType type) {
+  public static String ofBinary(long count, SqlType type) {
     long infinity = type == SqlType.DATE ? Integer.MAX_VALUE : Long.MAX_VALUE;
     if (count == infinity || count == ~infinity) { // asyncpg's form of Python's max and min
       return TimeText.of(count > 0 ? LAST : FIRST, type);

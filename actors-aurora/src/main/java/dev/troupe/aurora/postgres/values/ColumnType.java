@@ -1,4 +1,4 @@
-package dev.troupe.aurora.postgres;
+package dev.troupe.aurora.postgres.values;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** A type of PostgreSQL's, with the values of SQLite's that it holds, and their forms. */
-enum ColumnType {
+public enum ColumnType {
   INT8(Parameters.INT8, 8),
   FLOAT8(Parameters.FLOAT8, 8),
   NUMERIC(Parameters.NUMERIC, -1),
@@ -33,8 +33,8 @@ enum ColumnType {
   private static final long EXACT_AS_DOUBLE = 1L << 53;
   private static final Pattern UUID_FORM = Pattern.compile("\\p{XDigit}{8}(-?\\p{XDigit}{4}){6}");
 
-  final int oid;
-  final int size;
+  public final int oid;
+  public final int size;
 
   ColumnType(int oid, int size) {
     this.oid = oid;
@@ -42,7 +42,7 @@ enum ColumnType {
   }
 
   /** Null where only the values can tell. A date may be stored as a number, for example. */
-  static ColumnType of(SqlType type, boolean postgresTypes) {
+  public static ColumnType of(SqlType type, boolean postgresTypes) {
     return switch (type) {
       case NONE, ANY -> null;
       case BIT, INTEGER -> INT8;
@@ -86,7 +86,7 @@ enum ColumnType {
   }
 
   /** In binary form only a value that it holds; as text any. */
-  void write(ByteBuf out, Object value, boolean binary) {
+  public void write(ByteBuf out, Object value, boolean binary) {
     if (!binary || this == TEXT || this == JSON || !holds(value)) {
       out.writeCharSequence(holds(value) ? ownText(value) : text(value), UTF_8);
       return;
