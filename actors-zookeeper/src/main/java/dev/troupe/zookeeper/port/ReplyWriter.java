@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.zookeeper.ZooDefs.OpCode;
 
 /**
  * Writes one connection's replies as frames of jute records. A long reply stops where the buffer is
@@ -145,17 +146,17 @@ final class ReplyWriter {
 
   private static int opCodeOf(Response result) {
     if (result instanceof Response.Done done) {
-      return done == Response.Done.DELETED ? OpCode.DELETE : OpCode.CHECK;
+      return done == Response.Done.DELETED ? OpCode.delete : OpCode.check;
     } else if (result instanceof Response.Name) {
-      return OpCode.CREATE;
+      return OpCode.create;
     } else if (result instanceof Response.Created) {
-      return OpCode.CREATE2;
+      return OpCode.create2;
     } else if (result instanceof Response.Status) {
-      return OpCode.SET_DATA;
+      return OpCode.setData;
     } else if (result instanceof Response.Data) {
-      return OpCode.GET_DATA;
+      return OpCode.getData;
     }
-    return result instanceof Response.Names ? OpCode.GET_CHILDREN : OpCode.ERROR;
+    return result instanceof Response.Names ? OpCode.getChildren : OpCode.error;
   }
 
   private void acl(Acl entry) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.apache.zookeeper.ZooDefs.OpCode;
 
 /** Reads the jute records of one frame. It checks each length before it allocates. */
 final class RequestReader {
@@ -87,62 +88,62 @@ final class RequestReader {
 
   private Request request(int type, SaslExchange sasl) {
     return switch (type) {
-      case OpCode.CREATE,
-          OpCode.CREATE2,
-          OpCode.CREATE_CONTAINER,
-          OpCode.CREATE_TTL,
-          OpCode.DELETE,
-          OpCode.SET_DATA ->
+      case OpCode.create,
+          OpCode.create2,
+          OpCode.createContainer,
+          OpCode.createTTL,
+          OpCode.delete,
+          OpCode.setData ->
           write(type);
-      case OpCode.GET_DATA, OpCode.GET_CHILDREN -> read(type);
-      case OpCode.EXISTS -> new Request.Exists(text(), flag());
-      case OpCode.GET_CHILDREN2 -> new Request.GetChildren(text(), flag(), true);
-      case OpCode.GET_ACL -> new Request.GetAcl(text());
-      case OpCode.SET_ACL -> new Request.SetAcl(text(), acl(), integer());
-      case OpCode.SYNC -> new Request.Sync(text());
-      case OpCode.PING -> new Request.Ping();
-      case OpCode.CLOSE_SESSION -> new Request.CloseSession();
-      case OpCode.MULTI -> new Request.Multi(operations(this::write));
-      case OpCode.MULTI_READ -> new Request.MultiRead(operations(this::read));
-      case OpCode.CHECK_WATCHES, OpCode.REMOVE_WATCHES ->
+      case OpCode.getData, OpCode.getChildren -> read(type);
+      case OpCode.exists -> new Request.Exists(text(), flag());
+      case OpCode.getChildren2 -> new Request.GetChildren(text(), flag(), true);
+      case OpCode.getACL -> new Request.GetAcl(text());
+      case OpCode.setACL -> new Request.SetAcl(text(), acl(), integer());
+      case OpCode.sync -> new Request.Sync(text());
+      case OpCode.ping -> new Request.Ping();
+      case OpCode.closeSession -> new Request.CloseSession();
+      case OpCode.multi -> new Request.Multi(operations(this::write));
+      case OpCode.multiRead -> new Request.MultiRead(operations(this::read));
+      case OpCode.checkWatches, OpCode.removeWatches ->
           new Request.CheckWatches(
-              text(), oneOf(WATCHER_TYPES, integer() - 1), type == OpCode.REMOVE_WATCHES);
-      case OpCode.SET_WATCHES ->
+              text(), oneOf(WATCHER_TYPES, integer() - 1), type == OpCode.removeWatches);
+      case OpCode.setWatches ->
           new Request.SetWatches(number(), texts(), texts(), texts(), List.of(), List.of());
-      case OpCode.SET_WATCHES2 ->
+      case OpCode.setWatches2 ->
           new Request.SetWatches(number(), texts(), texts(), texts(), texts(), texts());
-      case OpCode.ADD_WATCH -> new Request.AddWatch(text(), oneOf(List.of(false, true), integer()));
-      case OpCode.AUTH -> auth();
-      case OpCode.GET_EPHEMERALS -> new Request.GetEphemerals(text());
-      case OpCode.GET_ALL_CHILDREN_NUMBER -> new Request.GetAllChildrenNumber(text());
-      case OpCode.WHO_AM_I -> new Request.WhoAmI();
-      case OpCode.RECONFIG -> new Request.Invalid(ErrorCode.RECONFIG_DISABLED);
-      case OpCode.SASL -> sasl.take(buffer());
+      case OpCode.addWatch -> new Request.AddWatch(text(), oneOf(List.of(false, true), integer()));
+      case OpCode.auth -> auth();
+      case OpCode.getEphemerals -> new Request.GetEphemerals(text());
+      case OpCode.getAllChildrenNumber -> new Request.GetAllChildrenNumber(text());
+      case OpCode.whoAmI -> new Request.WhoAmI();
+      case OpCode.reconfig -> new Request.Invalid(ErrorCode.RECONFIG_DISABLED);
+      case OpCode.sasl -> sasl.take(buffer());
       default -> new Request.Invalid(ErrorCode.UNIMPLEMENTED);
     };
   }
 
   private Request.Write write(int type) {
     return switch (type) {
-      case OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL ->
+      case OpCode.create, OpCode.create2, OpCode.createContainer, OpCode.createTTL ->
           new Request.Create(
               text(),
               buffer(),
               acl(),
               oneOf(MODES, integer()),
-              type == OpCode.CREATE_TTL ? number() : -1,
-              type != OpCode.CREATE);
-      case OpCode.DELETE -> new Request.Delete(text(), integer());
-      case OpCode.SET_DATA -> new Request.SetData(text(), buffer(), integer());
-      case OpCode.CHECK -> new Request.Check(text(), integer());
+              type == OpCode.createTTL ? number() : -1,
+              type != OpCode.create);
+      case OpCode.delete -> new Request.Delete(text(), integer());
+      case OpCode.setData -> new Request.SetData(text(), buffer(), integer());
+      case OpCode.check -> new Request.Check(text(), integer());
       default -> throw new Malformed(ErrorCode.MARSHALLING_ERROR);
     };
   }
 
   private Request.Read read(int type) {
     return switch (type) {
-      case OpCode.GET_DATA -> new Request.GetData(text(), flag());
-      case OpCode.GET_CHILDREN -> new Request.GetChildren(text(), flag(), false);
+      case OpCode.getData -> new Request.GetData(text(), flag());
+      case OpCode.getChildren -> new Request.GetChildren(text(), flag(), false);
       default -> throw new Malformed(ErrorCode.MARSHALLING_ERROR);
     };
   }
