@@ -54,27 +54,24 @@ public final class ConfigurationReader extends Recipe {
     session = client.session();
     Watch watch = newWatch();
     return asking(
-            asked -> asked.exists(ready, watch),
-            found ->
-                found.isPresent() && found.get().getCzxid() > told
-                    ? reading(found.get().getCzxid(), watch)
-                    : watching(watch))
-        .build();
+        asked -> asked.exists(ready, watch),
+        found ->
+            found.isPresent() && found.get().getCzxid() > told
+                ? reading(found.get().getCzxid(), watch)
+                : watching(watch));
   }
 
   /** A client hears of the end of {@code ready} before it can read a later value (§2.3). */
   private Behavior<Object> reading(long version, Watch watch) {
     return asking(
-            asked ->
-                Znodes.optional(asked.getChildren(values).thenCompose(all -> read(asked, all))),
-            found -> {
-              if (found.isPresent() && !watch.hasFired()) {
-                told = version;
-                subscriber.tell(new Configuration(version, found.get()));
-              }
-              return watching(watch);
-            })
-        .build();
+        asked -> Znodes.optional(asked.getChildren(values).thenCompose(all -> read(asked, all))),
+        found -> {
+          if (found.isPresent() && !watch.hasFired()) {
+            told = version;
+            subscriber.tell(new Configuration(version, found.get()));
+          }
+          return watching(watch);
+        });
   }
 
   private CompletionStage<Map<String, String>> read(Znodes znodes, List<String> keys) {
@@ -91,7 +88,7 @@ public final class ConfigurationReader extends Recipe {
   }
 
   private Behavior<Object> watching(Watch watch) {
-    return awaiting(watch.fired(), event -> looking()).build();
+    return awaiting(watch.fired(), event -> looking());
   }
 
   @Override

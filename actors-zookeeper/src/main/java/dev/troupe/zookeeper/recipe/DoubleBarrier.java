@@ -121,22 +121,20 @@ public final class DoubleBarrier extends Recipe {
   private Behavior<Object> registering() {
     session = client.session();
     return asking(
-            asked -> asked.ensure(ready, CreateMode.PERSISTENT),
-            ensured -> {
-              String prefix = Sequential.prefix("participant", client.uniqueId());
-              znode = new OwnZnode(session, path, prefix, new byte[0]);
-              return awaiting(znode.made(), made -> counting(made.name())).build();
-            })
-        .build();
+        asked -> asked.ensure(ready, CreateMode.PERSISTENT),
+        ensured -> {
+          String prefix = Sequential.prefix("participant", client.uniqueId());
+          znode = new OwnZnode(session, path, prefix, new byte[0]);
+          return awaiting(znode.made(), made -> counting(made.name()));
+        });
   }
 
   private Behavior<Object> counting(Sequential registered) {
     own = registered;
     Watch watch = newWatch();
     return asking(
-            asked -> asked.getData(ready, watch).thenCombine(asked.getChildren(path), this::count),
-            count -> counted(count, watch))
-        .build();
+        asked -> asked.getData(ready, watch).thenCombine(asked.getChildren(path), this::count),
+        count -> counted(count, watch));
   }
 
   private Count count(Znodes.Content mark, List<String> names) {
@@ -162,8 +160,8 @@ public final class DoubleBarrier extends Recipe {
             .limit(size)
             .toList();
     return next.size() < size
-        ? awaiting(watch.fired(), event -> counting(own)).build()
-        : asking(asked -> admit(asked, next, count.version()), tried -> counting(own)).build();
+        ? awaiting(watch.fired(), event -> counting(own))
+        : asking(asked -> admit(asked, next, count.version()), tried -> counting(own));
   }
 
   /** Does nothing if another participant was quicker, or if one has given up meanwhile. */
@@ -179,12 +177,11 @@ public final class DoubleBarrier extends Recipe {
   private Behavior<Object> admitted() {
     String ownPath = pathOf(own);
     return asking(
-            asked -> asked.getData(ownPath),
-            content ->
-                Round.parse(content.data())
-                    .map(this::entered)
-                    .orElseGet(() -> refused("the own znode names no round")))
-        .build();
+        asked -> asked.getData(ownPath),
+        content ->
+            Round.parse(content.data())
+                .map(this::entered)
+                .orElseGet(() -> refused("the own znode names no round")));
   }
 
   private Behavior<Object> entered(Round admitted) {
@@ -195,30 +192,18 @@ public final class DoubleBarrier extends Recipe {
 
   private Behavior<Object> leaving() {
     String ownPath = pathOf(own);
-    return asking(asked -> Steps.delete(asked, ownPath), deleted -> lookingBack()).build();
+    return asking(asked -> Steps.delete(asked, ownPath), deleted -> lookingBack());
   }
 
   private Behavior<Object> lookingBack() {
     return asking(
-            asked -> asked.getChildren(path),
-            names ->
-                Sequential.inOrder(names).stream()
-                    .filter(round::has)
-                    .reduce((earlier, later) -> later)
-                    .map(this::waitingFor)
-                    .orElseGet(() -> outside(new Left())))
-        .build();
-  }
-
-  private Behavior<Object> waitingFor(Sequential other) {
-    Watch watch = newWatch();
-    return asking(
-            asked -> Znodes.optional(asked.getData(pathOf(other), watch)),
-            found ->
-                found.isEmpty()
-                    ? lookingBack()
-                    : awaiting(watch.fired(), event -> lookingBack()).build())
-        .build();
+        asked -> asked.getChildren(path),
+        names ->
+            Sequential.inOrder(names).stream()
+                .filter(round::has)
+                .reduce((earlier, later) -> later)
+                .map(last -> watchingEndOf(pathOf(last), this::lookingBack))
+                .orElseGet(() -> outside(new Left())));
   }
 
   private String pathOf(Sequential participant) {

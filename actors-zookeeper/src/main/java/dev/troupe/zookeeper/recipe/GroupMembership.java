@@ -69,16 +69,15 @@ public final class GroupMembership extends Recipe {
     session = client.session();
     if (info.isEmpty()) {
       // A new session may be at a server that is behind what the subscriber has heard.
-      return asking(ZooKeeperSession::sync, synced -> looking()).build();
+      return asking(ZooKeeperSession::sync, synced -> looking());
     }
     znode = new OwnZnode(session, path, Sequential.prefix("member", client.uniqueId()), info.get());
     return awaiting(
-            znode.made(),
-            made -> {
-              ownId = made.name().name();
-              return looking();
-            })
-        .build();
+        znode.made(),
+        made -> {
+          ownId = made.name().name();
+          return looking();
+        });
   }
 
   private Behavior<Object> looking() {
@@ -86,15 +85,13 @@ public final class GroupMembership extends Recipe {
     Map<String, Member> known =
         told == null ? Map.of() : told.stream().collect(Collectors.toMap(Member::id, one -> one));
     return asking(
-            asked ->
-                Steps.needing(
-                        asked, path, CreateMode.CONTAINER, () -> asked.getChildren(path, watch))
-                    .thenCompose(
-                        names ->
-                            Steps.each(
-                                Sequential.inOrder(names), one -> read(asked, one.name(), known))),
-            found -> watching(found.stream().flatMap(Optional::stream).toList(), watch))
-        .build();
+        asked ->
+            Steps.needing(asked, path, CreateMode.CONTAINER, () -> asked.getChildren(path, watch))
+                .thenCompose(
+                    names ->
+                        Steps.each(
+                            Sequential.inOrder(names), one -> read(asked, one.name(), known))),
+        found -> watching(found.stream().flatMap(Optional::stream).toList(), watch));
   }
 
   private CompletionStage<Optional<Member>> read(
@@ -114,7 +111,7 @@ public final class GroupMembership extends Recipe {
       told = members;
       subscriber.tell(new Members(members));
     }
-    return awaiting(watch.fired(), event -> looking()).build();
+    return awaiting(watch.fired(), event -> looking());
   }
 
   @Override

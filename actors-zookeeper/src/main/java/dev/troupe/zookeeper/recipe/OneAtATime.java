@@ -68,31 +68,30 @@ abstract class OneAtATime<R extends OneAtATime.Request> extends Recipe {
   /** A step that changes nothing that counts. A request that is overdue ends after it. */
   final <T> Behavior<Object> reading(
       Function<ZooKeeperSession, CompletionStage<T>> step, Function<T, Behavior<Object>> next) {
-    return asking(step, value -> open.containsKey(turn) ? next.apply(value) : idle()).build();
+    return asking(step, value -> open.containsKey(turn) ? next.apply(value) : idle());
   }
 
   /** A write that does no harm if it runs twice. */
   final <T> Behavior<Object> writing(
       Function<ZooKeeperSession, CompletionStage<T>> step, Function<T, Behavior<Object>> next) {
     effect = Effect.REPEATABLE;
-    return asking(step, next).build();
+    return asking(step, next);
   }
 
   /** A write that must not run twice. The request begins again if what it has read is outdated. */
   final <T> Behavior<Object> writingOnce(Op write, ActorRef<T> replyTo, T reply) {
     effect = Effect.ONCE;
     return awaiting(
-            Receipt.write(session, path, client.uniqueId(), write),
-            outcome ->
-                switch (outcome) {
-                  case DONE -> answer(replyTo, reply);
-                  case UNKNOWN -> fail(unknown(path + ": an answer was lost"));
-                  case OUTDATED -> {
-                    effect = Effect.NONE;
-                    yield open.containsKey(turn) ? again() : idle();
-                  }
-                })
-        .build();
+        Receipt.write(session, path, client.uniqueId(), write),
+        outcome ->
+            switch (outcome) {
+              case DONE -> answer(replyTo, reply);
+              case UNKNOWN -> fail(unknown(path + ": an answer was lost"));
+              case OUTDATED -> {
+                effect = Effect.NONE;
+                yield open.containsKey(turn) ? again() : idle();
+              }
+            });
   }
 
   /** Ends the present request. */

@@ -89,14 +89,13 @@ public final class QueueConsumer extends Recipe {
   private Behavior<Object> looking() {
     Watch watch = newWatch();
     return asking(
-            asked ->
-                list(asked, items, watch)
-                    .thenCombine(list(asked, claims, watch), QueueConsumer::unclaimed),
-            free -> {
-              candidates.addAll(free);
-              return free.isEmpty() ? awaiting(watch.fired(), event -> next()).build() : next();
-            })
-        .build();
+        asked ->
+            list(asked, items, watch)
+                .thenCombine(list(asked, claims, watch), QueueConsumer::unclaimed),
+        free -> {
+          candidates.addAll(free);
+          return free.isEmpty() ? awaiting(watch.fired(), event -> next()) : next();
+        });
   }
 
   private static CompletionStage<List<String>> list(Znodes znodes, String folder, Watch watch) {
@@ -120,7 +119,7 @@ public final class QueueConsumer extends Recipe {
         asked.insist(
             () -> Znodes.recover(claim(asked, claim), Code.NODEEXISTS, false),
             () -> Steps.orElse(claim(asked, claim), Code.NODEEXISTS, () -> isOwn(asked, claim)));
-    return awaiting(claimed, own -> own ? fetching() : next()).build();
+    return awaiting(claimed, own -> own ? fetching() : next());
   }
 
   private CompletionStage<Boolean> claim(ZooKeeperSession asked, String claim) {
@@ -148,22 +147,21 @@ public final class QueueConsumer extends Recipe {
     String itemPath = Znodes.child(items, item);
     String claim = Znodes.child(claims, item);
     return asking(
-            asked ->
-                tokenOf(asked, claim)
-                    .thenCombine(
-                        Znodes.optional(asked.getData(itemPath)),
-                        (token, found) -> new Fetched(token, found.map(it -> it.data()))),
-            found -> {
-              if (found.data().isEmpty()) {
-                candidates.clear(); // the others are ahead of this list
-                return finishing();
-              }
-              return found
-                  .token()
-                  .map(token -> working(found.data().get(), token))
-                  .orElseGet(this::next);
-            })
-        .build();
+        asked ->
+            tokenOf(asked, claim)
+                .thenCombine(
+                    Znodes.optional(asked.getData(itemPath)),
+                    (token, found) -> new Fetched(token, found.map(it -> it.data()))),
+        found -> {
+          if (found.data().isEmpty()) {
+            candidates.clear(); // the others are ahead of this list
+            return finishing();
+          }
+          return found
+              .token()
+              .map(token -> working(found.data().get(), token))
+              .orElseGet(this::next);
+        });
   }
 
   private Behavior<Object> working(byte[] data, long token) {
@@ -177,7 +175,7 @@ public final class QueueConsumer extends Recipe {
   private Behavior<Object> finishing() {
     done = true;
     String name = item;
-    return asking(asked -> remove(asked, name), removed -> next()).build();
+    return asking(asked -> remove(asked, name), removed -> next());
   }
 
   private CompletionStage<Void> remove(ZooKeeperSession asked, String name) {

@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.recipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.zookeeper.client.Watch;
+import dev.troupe.zookeeper.client.Znodes;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import dev.troupe.zookeeper.client.ZooKeeperSession;
@@ -114,7 +115,7 @@ abstract class Recipe {
   }
 
   /** A state that waits for a stage, and goes on with its value. */
-  final <T> BehaviorBuilder<Object> awaiting(
+  final <T> Behavior<Object> awaiting(
       CompletionStage<T> stage, Function<T, Behavior<Object>> next) {
     BehaviorBuilder<Object> state = resting();
     Object own = step;
@@ -122,14 +123,23 @@ abstract class Recipe {
         stage,
         (value, thrown) ->
             new Answer(own, () -> thrown == null ? next.apply(value) : fail(thrown)));
-    return state;
+    return state.build();
   }
 
   /** The same for a step that is repeated after a lost answer. It runs outside the actor. */
-  final <T> BehaviorBuilder<Object> asking(
+  final <T> Behavior<Object> asking(
       Function<ZooKeeperSession, CompletionStage<T>> step, Function<T, Behavior<Object>> next) {
     ZooKeeperSession asked = session;
     return awaiting(asked.insist(() -> step.apply(asked)), next);
+  }
+
+  /** Goes on when the znode is gone, or its watch has fired for another reason. */
+  final Behavior<Object> watchingEndOf(String znode, Supplier<Behavior<Object>> next) {
+    Watch own = newWatch();
+    // Unlike exists, getData leaves no watch on a znode that is gone for good.
+    return asking(
+        asked -> Znodes.optional(asked.getData(znode, own)),
+        found -> found.isEmpty() ? next.get() : awaiting(own.fired(), event -> next.get()));
   }
 
   /** A new watch in place of the one before. */

@@ -72,19 +72,17 @@ final class Ticket extends Recipe {
         new OwnZnode(
             session, path, Sequential.prefix(request.kind(), client.uniqueId()), request.data());
     return awaiting(
-            znode.made(),
-            made -> {
-              own = made;
-              return looking();
-            })
-        .build();
+        znode.made(),
+        made -> {
+          own = made;
+          return looking();
+        });
   }
 
   private Behavior<Object> looking() {
     return asking(
-            asked -> Znodes.recover(asked.getChildren(path), Code.NONODE, List.of()),
-            names -> names.contains(own.name().name()) ? inLine(names) : entering())
-        .build();
+        asked -> Znodes.recover(asked.getChildren(path), Code.NONODE, List.of()),
+        names -> names.contains(own.name().name()) ? inLine(names) : entering());
   }
 
   private Behavior<Object> inLine(List<String> names) {
@@ -110,13 +108,7 @@ final class Ticket extends Recipe {
 
   /** The blocker may have given up without ever holding, so its end means only to look again. */
   private Behavior<Object> waiting(Sequential blocker) {
-    Watch watch = newWatch();
-    // Unlike exists, getData leaves no watch on a znode that is gone for good.
-    return asking(
-            asked -> Znodes.optional(asked.getData(Znodes.child(path, blocker.name()), watch)),
-            found ->
-                found.isEmpty() ? looking() : awaiting(watch.fired(), event -> looking()).build())
-        .build();
+    return watchingEndOf(Znodes.child(path, blocker.name()), this::looking);
   }
 
   /** Sets the watch by which a holder hears of the end of its znode or of its connection. */
@@ -124,14 +116,13 @@ final class Ticket extends Recipe {
     Watch watch = newWatch();
     String ownPath = Znodes.child(path, own.name().name());
     return asking(
-            asked -> Znodes.optional(asked.getData(ownPath, watch)),
-            found -> {
-              if (found.isEmpty()) {
-                return granted ? end(new Tenure.Lost(own.czxid())) : entering();
-              }
-              return watch.hasFired() ? confirming() : holding(watch);
-            })
-        .build();
+        asked -> Znodes.optional(asked.getData(ownPath, watch)),
+        found -> {
+          if (found.isEmpty()) {
+            return granted ? end(new Tenure.Lost(own.czxid())) : entering();
+          }
+          return watch.hasFired() ? confirming() : holding(watch);
+        });
   }
 
   private Behavior<Object> holding(Watch watch) {
@@ -140,7 +131,7 @@ final class Ticket extends Recipe {
         .owner()
         .tell(granted ? new Tenure.Resumed(own.czxid()) : new Tenure.Granted(own.czxid()));
     granted = true;
-    return awaiting(watch.fired(), this::disturbed).build();
+    return awaiting(watch.fired(), this::disturbed);
   }
 
   private Behavior<Object> disturbed(EventType event) {
