@@ -1,5 +1,6 @@
 package dev.troupe.vmft.storage;
 
+import dev.troupe.net.Hashes;
 import dev.troupe.vmft.VmException;
 import dev.troupe.vmft.VmException.Reason;
 import dev.troupe.vmft.machine.Loader;
@@ -14,8 +15,6 @@ import dev.troupe.vmft.protocol.VmMessage.ToLibrary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -137,8 +136,8 @@ public final class Library extends AbstractBehavior<LibraryInput> {
         });
   }
 
-  private static String hash(byte[] file) throws NoSuchAlgorithmException {
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
+  private static String hash(byte[] file) {
+    return HexFormat.of().formatHex(Hashes.named("SHA-256").digest(file));
   }
 
   @Override
@@ -222,7 +221,7 @@ public final class Library extends AbstractBehavior<LibraryInput> {
     load.replyTo().tell(item.compiled.orElse(loading));
   }
 
-  private CopyInput compile(Item item) throws IOException, NoSuchAlgorithmException {
+  private CopyInput compile(Item item) throws IOException {
     byte[] file;
     try (InputStream in = folder.open(item.file())) {
       file = in.readAllBytes();

@@ -6,6 +6,7 @@ import static dev.troupe.vmft.wasm.Errno.INVAL;
 import static dev.troupe.vmft.wasm.Errno.SUCCESS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.Hashes;
 import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
 import java.io.DataInputStream;
@@ -13,7 +14,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -47,7 +47,7 @@ final class Wasi {
 
   private final GuestMemory memory;
   private final Sockets sockets;
-  private final MessageDigest sha256;
+  private final MessageDigest sha256 = Hashes.named("SHA-256");
   private byte[] arguments;
   private byte[] environment;
 
@@ -59,11 +59,6 @@ final class Wasi {
     this.sockets = sockets;
     this.arguments = terminated(arguments);
     this.environment = terminated(environment);
-    try {
-      this.sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static byte[] terminated(List<String> texts) {
