@@ -58,10 +58,6 @@ public final class StoreDatabase implements Database {
   private boolean quiet;
   private int sessions;
 
-  public StoreDatabase(long seed, String replay) {
-    this(seed, replay, false);
-  }
-
   /** If it {@code spreads}, the store has further nodes, and its groups move among all. */
   public StoreDatabase(long seed, String replay, boolean spreads) {
     world = new StoreWorld(seed, replay, spreads ? SpreadOperator.FURTHER_NODES : List.of(), "");

@@ -35,7 +35,9 @@ public class QueueSimulationTest {
   public static Counts run(long seed) {
     StoreDatabase database =
         new StoreDatabase(
-            seed, "mvn verify -pl actors-2pc/sim -Dtest=QueueSimulationTest -Dsim.seed={seed}");
+            seed,
+            "mvn verify -pl actors-2pc/sim -Dtest=QueueSimulationTest -Dsim.seed={seed}",
+            false);
     try (StoreWorld world = (StoreWorld) database.world()) {
       Sim sim = world.sim;
       SimulatedHubs hubs = new SimulatedHubs(world);
