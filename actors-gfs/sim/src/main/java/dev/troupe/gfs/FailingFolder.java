@@ -32,12 +32,17 @@ final class FailingFolder implements ChunkFiles {
 
   /** The byte is lost as well, so that those who judge the disk from outside see the damage. */
   void spoil(String name, int offset) {
+    rot(name, offset);
+    block(name, offset);
+  }
+
+  /** Changes a byte of a file, which can still be read. */
+  void rot(String name, int offset) {
     try {
       folder.files().rot(name, offset);
     } catch (IOException gone) {
       throw new UncheckedIOException(gone);
     }
-    block(name, offset);
   }
 
   /** Reads of a byte fail, though the disk still has it. */

@@ -85,7 +85,6 @@ final class GfsWorld implements AutoCloseable {
 
   final Sim sim;
   final ProtocolWatch watch;
-  final boolean hasPacks;
   private final long diskBytes;
   final SimChunkServers chunkServers = new SimChunkServers(this);
   final FullBuffers buffers = new FullBuffers();
@@ -126,7 +125,6 @@ final class GfsWorld implements AutoCloseable {
                 .withNodeConfig(SETTINGS + (hasPacks(seed) ? SimPackers.SETTINGS : "") + settings)
                 .withReplayHint(replay));
     watch = new ProtocolWatch(sim);
-    hasPacks = hasPacks(seed) || settings.contains(SimPackers.SETTINGS);
     sim.node(MASTER, this::master);
     for (int i = 1; i <= chunkServers; i++) {
       addServer();

@@ -5,8 +5,6 @@ import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimFiles;
 import dev.troupe.testkit.sim.SimNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -170,22 +168,14 @@ final class ReplicaDamage {
       files.lose(log);
     } else if (kind == 2) {
       world.sim.trace("BIT ROT in the checksums" + where);
-      rot(files, log, random.nextInt(sums.length));
+      folder.rot(log, random.nextInt(sums.length));
     } else if (kind > 4 && FoundReplica.of(files, handle).intact()) {
       boolean inLog = kind == 5 || bytes.length == 0;
       world.sim.trace("BAD SECTOR" + (inLog ? " in the checksums" : "") + where);
       folder.spoil(inLog ? log : data, random.nextInt(inLog ? sums.length : bytes.length));
     } else if (bytes.length > 0) {
       world.sim.trace("BIT ROT" + where);
-      rot(files, data, random.nextInt(bytes.length));
-    }
-  }
-
-  private static void rot(SimFiles files, String name, int offset) {
-    try {
-      files.rot(name, offset);
-    } catch (IOException gone) {
-      throw new UncheckedIOException(gone);
+      folder.rot(data, random.nextInt(bytes.length));
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
  * Two disks have a replica of the same chunk where one was away while the chunk was copied to the
  * other. The better replica serves, and the other one is deleted.
  */
-final class ReplicaDuplicates {
+record ReplicaDuplicates(World world) {
 
   /** Of each disk with each heartbeat. */
   private static final int AT_ONCE = 100;
@@ -19,12 +19,6 @@ final class ReplicaDuplicates {
       Comparator.<Replica>comparingLong(replica -> replica.version)
           .thenComparing(replica -> !replica.isDamaged())
           .thenComparingLong(Replica::tail);
-
-  private final World world;
-
-  ReplicaDuplicates(World world) {
-    this.world = world;
-  }
 
   /** Takes a replica that was found on a disk. */
   void offer(Replica found) {

@@ -29,7 +29,7 @@ final class Calls {
   /** One thing that is waited for. */
   interface Call {
     /** Its answer has come; it is waited for no more, unless {@link #await} is called again. */
-    void onAnswer(Answer answer);
+    default void onAnswer(Answer answer) {}
 
     /** The wait has ended without; the same holds. */
     void onWaitOver();
@@ -149,18 +149,7 @@ final class Calls {
 
   /** Does something later. */
   void after(Duration wait, Runnable then) {
-    await(
-        nextId(),
-        wait,
-        new Call() {
-          @Override
-          public void onAnswer(Answer answer) {}
-
-          @Override
-          public void onWaitOver() {
-            then.run();
-          }
-        });
+    await(nextId(), wait, then::run);
   }
 
   /** What was waited for has come in another way than as an answer. */

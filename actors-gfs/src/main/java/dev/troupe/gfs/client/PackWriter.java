@@ -196,15 +196,9 @@ final class PackWriter {
     calls.await(
         mine,
         sessions.world().settings().serverWait().multipliedBy(TIMEOUT),
-        new Calls.Call() {
-          @Override
-          public void onAnswer(Answer answer) {}
-
-          @Override
-          public void onWaitOver() {
-            if (endStep(mine)) {
-              decline();
-            }
+        () -> {
+          if (endStep(mine)) {
+            decline();
           }
         });
     return mine;

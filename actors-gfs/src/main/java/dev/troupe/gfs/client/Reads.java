@@ -23,12 +23,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** The calls of {@link Gfs} that read files, in pieces of which a few are under way. */
-public final class Reads {
-  private final Asks client;
-
-  public Reads(Asks client) {
-    this.client = client;
-  }
+public record Reads(Asks client) {
 
   /** How many bytes a chunk has; the master does not know it of one that records go into. */
   public CompletionStage<Long> end(String path, FileStatus file, int chunk) {
@@ -41,7 +36,8 @@ public final class Reads {
   }
 
   public CompletionStage<FileStatus> statById(String path, long fileId) {
-    return askMaster(path, (self, id) -> new GfsMessage.Locate(self, id, fileId, 0, 1))
+    return client
+        .askMaster(path, (self, id) -> new GfsMessage.Locate(self, id, fileId, 0, 1))
         .thenApply(answer -> ((GfsMessage.Places) answer).file())
         .thenApply(
             file ->
@@ -74,7 +70,8 @@ public final class Reads {
     }
     BiFunction<Address, Long, GfsMessage.MasterRequest> request =
         (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1, true, true);
-    return askMaster(path, request)
+    return client
+        .askMaster(path, request)
         .thenCompose(
             // Asking a replica renews the chunk's place too: one that was left behind has other
             // bytes.
@@ -214,7 +211,8 @@ public final class Reads {
 
   public CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
     long length = Math.min(file.chunkSize(), file.length() - chunk * file.chunkSize());
-    return askMaster(
+    return client
+        .askMaster(
             file.path(), (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1))
         .thenCompose(
             answer -> {
@@ -227,14 +225,10 @@ public final class Reads {
             });
   }
 
-  private CompletionStage<GfsMessage.Answer> askMaster(
-      String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
-    return client.askMaster(path, request);
-  }
-
   private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {
     return Source.completionStage(
-            askMaster(path, (self, id) -> new GfsMessage.Stat(self, id, path, true, false, false)))
+            client.askMaster(
+                path, (self, id) -> new GfsMessage.Stat(self, id, path, true, false, false)))
         .map(
             answer -> {
               FileStatus file =

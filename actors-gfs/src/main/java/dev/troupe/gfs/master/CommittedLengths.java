@@ -8,7 +8,6 @@ import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.master.chunks.Locations;
-import dev.troupe.gfs.master.chunks.Server;
 import dev.troupe.gfs.master.chunks.Servers;
 import dev.troupe.gfs.master.chunks.Versions;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
@@ -94,7 +93,8 @@ final class CommittedLengths {
 
   private void measure(Turn turn, Locate ask, ChunkEntry chunk) {
     List<String> holders = turn.state().holders().of(chunk);
-    List<String> heard = holders.stream().filter(node -> isHeard(turn, node)).toList();
+    List<String> heard =
+        holders.stream().filter(node -> servers.isHeard(node, turn.nanos())).toList();
     if (heard.isEmpty() || heard.size() < holders.size() || chunk.raised() != chunk.settled()) {
       awaitVersion(turn, ask, chunk);
     } else if (measurements.size() >= settings.master().queuedRequests()) {
@@ -104,11 +104,6 @@ final class CommittedLengths {
       measurements.put(order.id(), new Measurement(ask, chunk, heard, turn.nanos()));
       heard.forEach(node -> turn.send(servers.get(node).address, order));
     }
-  }
-
-  private boolean isHeard(Turn turn, String node) {
-    Server server = servers.get(node);
-    return server != null && !servers.isSuspected(server, turn.nanos());
   }
 
   /** Only a version for a lease leaves behind who cannot take it. */

@@ -246,7 +246,7 @@ final class CopyOnWrite {
               .map(open -> open.server.node())
               .toList();
       if (late.isEmpty()) {
-        copy.open().values().forEach(open -> repeat(turn, open));
+        copy.open().values().forEach(open -> open.repeatAfter(settings.heartbeat(), turn));
       } else {
         again(turn, copy, late);
       }
@@ -254,17 +254,8 @@ final class CopyOnWrite {
   }
 
   private boolean isLate(Turn turn, Open open) {
-    Server server = servers.get(open.server.node());
-    return server == null
-        || servers.isSuspected(server, turn.nanos())
+    return !servers.isHeard(open.server.node(), turn.nanos())
         || turn.nanos() - open.givenUpNanos > 0;
-  }
-
-  private void repeat(Turn turn, Open open) {
-    if (turn.nanos() - open.sentNanos > settings.heartbeat().toNanos()) {
-      open.sentNanos = turn.nanos();
-      turn.send(open.server, open.order);
-    }
   }
 
   private static void refuse(Turn turn, AskLease ask, Refusal why, String text) {

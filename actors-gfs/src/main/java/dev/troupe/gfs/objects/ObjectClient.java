@@ -32,8 +32,11 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * The {@link ObjectStore} of one client: writes a draft, and has the master judge and publish it.
+ *
+ * @param renewal how often the master hears that an object is still being read
  */
-public final class ObjectClient implements ObjectStore {
+public record ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Duration renewal)
+    implements ObjectStore {
   /** The calls of GFS' client that {@code Gfs} does not show. */
   public interface Calls {
     /** Asks until the master answers; a refusal fails with a {@link GfsException}. */
@@ -60,21 +63,6 @@ public final class ObjectClient implements ObjectStore {
     Target(ObjectKey key, Condition condition, Supplier<ObjectMetadata> metadata) {
       this(key, condition, metadata, List.of(), "");
     }
-  }
-
-  private final ActorSystem<?> system;
-  private final Reader reader;
-  private final Calls calls;
-  private final Duration renewal;
-
-  /**
-   * @param renewal how often the master hears that an object is still being read
-   */
-  public ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Duration renewal) {
-    this.system = system;
-    this.reader = reader;
-    this.calls = calls;
-    this.renewal = renewal;
   }
 
   @Override

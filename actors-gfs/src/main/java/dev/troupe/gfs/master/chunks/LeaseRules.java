@@ -65,12 +65,7 @@ public final class LeaseRules {
     return lasts
         && lease.version() != failedVersion
         && !lease.replicas().isEmpty()
-        && lease.replicas().stream().allMatch(replica -> isAlive(replica, servers, nanos));
-  }
-
-  private static boolean isAlive(Address replica, Servers servers, long nanos) {
-    Server server = servers.get(replica.node());
-    return server != null && !servers.isSuspected(server, nanos);
+        && lease.replicas().stream().allMatch(replica -> servers.isHeard(replica.node(), nanos));
   }
 
   /** Whether its primary has asked for it lately: then somebody writes to the chunk. */

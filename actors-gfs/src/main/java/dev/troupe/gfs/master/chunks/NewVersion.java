@@ -3,8 +3,10 @@ package dev.troupe.gfs.master.chunks;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.master.metadata.ChunkEntry;
+import dev.troupe.gfs.master.metadata.Turn;
 import dev.troupe.gfs.protocol.ReplicaReport;
 import dev.troupe.net.Address;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -67,13 +69,21 @@ public final class NewVersion {
     public final Address server;
     public final ReplicaOrder order;
     public final long givenUpNanos;
-    public long sentNanos;
+    private long sentNanos;
 
     public Open(Address server, ReplicaOrder order, long sentNanos, long givenUpNanos) {
       this.server = server;
       this.order = order;
       this.sentNanos = sentNanos;
       this.givenUpNanos = givenUpNanos;
+    }
+
+    /** Sends the order again if it was last sent longer ago than that. */
+    public void repeatAfter(Duration wait, Turn turn) {
+      if (turn.nanos() - sentNanos > wait.toNanos()) {
+        sentNanos = turn.nanos();
+        turn.send(server, order);
+      }
     }
   }
 

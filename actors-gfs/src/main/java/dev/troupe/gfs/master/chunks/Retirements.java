@@ -107,8 +107,7 @@ public final class Retirements {
       return new Retirement(
           one.node, false, one.counting.chunks, one.counting.bytes, "", "the master still counts");
     }
-    Server server = servers.get(one.node);
-    boolean down = server == null || servers.isSuspected(server, turn.nanos());
+    boolean down = !servers.isHeard(one.node, turn.nanos());
     return new Retirement(
         one.node,
         one.mayLeave(),

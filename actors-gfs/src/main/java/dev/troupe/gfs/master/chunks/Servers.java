@@ -137,6 +137,12 @@ public final class Servers {
     return some.stream().noneMatch(server -> isSuspected(server, nanos));
   }
 
+  /** Whether the node's chunkserver is registered, and not suspected. */
+  public boolean isHeard(String node, long nanos) {
+    Server server = servers.get(node);
+    return server != null && !isSuspected(server, nanos);
+  }
+
   /** Forgets those that have been silent for too long; they register when they are back. */
   public List<Server> dropMissing(long nanos) {
     List<Server> dropped = new ArrayList<>();

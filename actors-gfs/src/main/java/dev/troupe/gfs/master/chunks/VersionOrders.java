@@ -50,8 +50,7 @@ final class VersionOrders {
     Set<String> needed = new TreeSet<>(next.members.keySet());
     next.open().forEach(open -> needed.add(open.server.node()));
     for (String node : needed) {
-      Server server = servers.get(node);
-      if (server == null || servers.isSuspected(server, nanos)) {
+      if (!servers.isHeard(node, nanos)) {
         late.add(node);
       }
     }
@@ -60,10 +59,7 @@ final class VersionOrders {
 
   void repeat(Turn turn, NewVersion next) {
     for (Open open : next.open()) {
-      if (turn.nanos() - open.sentNanos > settings.heartbeat().toNanos()) {
-        open.sentNanos = turn.nanos();
-        turn.send(open.server, open.order);
-      }
+      open.repeatAfter(settings.heartbeat(), turn);
     }
   }
 }

@@ -21,7 +21,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** DeleteObject and DeleteObjects. */
-public final class Deletions {
+public record Deletions(Call call) {
   private static final int MAX_KEYS = 1000;
 
   /** So many share a write of the master's log. */
@@ -30,12 +30,6 @@ public final class Deletions {
   private record Deletion(ObjectName name, String version, Condition condition) {}
 
   private record Outcome(Deletion deletion, Optional<S3Failure> failure) {}
-
-  private final Call call;
-
-  public Deletions(Call call) {
-    this.call = call;
-  }
 
   public CompletionStage<HttpResponse> one() {
     return delete(call.name(), Preconditions.of(call.request()).ofChange())
