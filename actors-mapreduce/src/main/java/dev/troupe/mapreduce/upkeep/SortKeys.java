@@ -14,8 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Writes the {@link RowMatch#KEYS} of an upsert's rows, and refuses keys that tell no single row.
- * Journals hold these names.
+ * The first job of an upsert. It writes the sorted digests of the new rows' keys, by which {@link
+ * RowMatch} finds the rows to replace, and refuses null and duplicate keys. Stored jobs name this
+ * class and its reducer, so neither may be renamed.
  */
 final class SortKeys implements Job, Mapper<Long, AnyRow, String, String> {
   private static final int SHOWN = 60;

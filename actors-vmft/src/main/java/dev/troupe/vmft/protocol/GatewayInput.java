@@ -1,4 +1,4 @@
 package dev.troupe.vmft.protocol;
 
-/** All that a gateway accepts. */
+/** The messages to a gateway, the proxy that holds the connections of a guest's clients. */
 public interface GatewayInput {}

@@ -45,7 +45,7 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
   /** So that a restore's writes of one page are answered within the HTTP port's time limit. */
   private static final int MAX_ITEMS = 1000;
 
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
   private static final int READ_MILLIS = 4000;
   private static final int BESIDE_KEY_AND_VALUE = 17;
 
@@ -113,8 +113,8 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
   private CompletionStage<HttpResponse> restore(HttpRequest request) {
     return request
         .entity()
-        .withSizeLimit(MOST_BYTES)
-        .toStrict(READ_MILLIS, MOST_BYTES, system)
+        .withSizeLimit(MAX_BYTES)
+        .toStrict(READ_MILLIS, MAX_BYTES, system)
         .thenCompose(body -> add(entries(ByteBuffer.wrap(body.getData().toArray()))));
   }
 

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A server under one map. When it adopts the next, all that was under way here stops. */
+/**
+ * A Petal server's disk and state under one version of the map of partitions. When the server
+ * adopts the next version, the callbacks of this one no longer run.
+ */
 public final class Epoch {
   final PetalMap map;
   final Server self;

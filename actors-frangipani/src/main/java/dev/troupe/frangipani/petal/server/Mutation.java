@@ -18,7 +18,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Turns a client's write into versions, and has all members apply them: the cuts, then the puts.
+ * Turns a client's write into new versions of blocks, and has all replicas of the partition apply
+ * them: first the truncations, then the data. Then it removes the versions that no snapshot needs.
  */
 final class Mutation {
   private final Epoch epoch;
