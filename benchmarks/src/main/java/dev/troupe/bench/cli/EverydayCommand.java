@@ -6,7 +6,6 @@ import dev.troupe.bench.everyday.EverydayTurn;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.network.Deployment;
 import dev.troupe.bench.work.Stints;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code ./troupe bench everyday}. */
 @Command(
@@ -90,7 +88,8 @@ final class EverydayCommand extends ReportingCommand {
     reporting.within("--kills", kills, 0, 1_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     Checkout ours = new Checkout("this one", Launcher.path(spec));
-    List<Checkout> all = beside == null ? List.of(ours) : List.of(other(ours), ours);
+    List<Checkout> all =
+        beside == null ? List.of(ours) : List.of(checkoutBeside(beside, NAME), ours);
     for (Checkout checkout : all) {
       reporting.progress("building " + checkout.launcher().getParent() + ", unless it is built");
       TroupeNodes.version(checkout.launcher());
@@ -153,14 +152,5 @@ final class EverydayCommand extends ReportingCommand {
         stints.summary(),
         stints.samples());
     return 0;
-  }
-
-  private Checkout other(Checkout ours) throws InterruptedException {
-    try {
-      return ours.other(beside, reporting.programs(NAME));
-    } catch (IOException e) {
-      throw new ParameterException(
-          spec.commandLine(), "--beside needs a commit or a checkout: " + e.getMessage(), e);
-    }
   }
 }

@@ -21,7 +21,6 @@ final class FailoverCommand extends ReportingCommand {
   static final String NAME = "failover";
 
   private static final int MAX_KILLS = 1_000;
-  private static final int MAX_SECONDS = 3_600;
 
   @Option(
       names = "--kills",
@@ -49,7 +48,7 @@ final class FailoverCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     reporting.within("--kills", kills, 1, MAX_KILLS);
-    reporting.within("--warm-up", warmUp, 0, MAX_SECONDS);
+    reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
     FailoverPlan plan =
         new FailoverPlan(kills, timing, Duration.ofSeconds(warmUp), reporting.data(NAME));
     reporting.begin();

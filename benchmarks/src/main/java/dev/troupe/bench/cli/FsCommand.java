@@ -96,13 +96,11 @@ final class FsCommand extends ReportingCommand {
     reporting.within("--millis", millis, 1, MOST_MILLIS);
     reporting.within("--warm-up-runs", warmUps, 0, Bounds.MAX_RUNS);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    if (carrier == Carrier.TCP) {
-      throw mistake("--transport is artery or lane, not tcp");
-    }
+    Transport transport = Transports.ours(spec, carrier, false);
     FsPlan plan = new FsPlan(megabytes, files, Duration.ofMillis(millis), warmUps, runs);
     Path launcher = Launcher.path(spec);
     String version = TroupeNodes.version(launcher);
-    reporting.begin(new Transport(carrier, false));
+    reporting.begin(transport);
     reporting.progress("starting three nodes of troupe " + version);
     Stints stints =
         mount

@@ -181,10 +181,6 @@ final class GfsCommand extends ReportingCommand {
     return 0;
   }
 
-  private boolean isGiven(String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
   private void check() {
     if (s3 && (isGiven("--works") || isGiven("--records") || isGiven("--appending"))) {
       throw mistake("--s3 takes no --works, --records or --appending");
@@ -214,8 +210,7 @@ final class GfsCommand extends ReportingCommand {
 
   private FileSystems prepare(String system) throws IOException, InterruptedException {
     return switch (system) {
-      case TroupeGfs.NAME -> TroupeGfs.asDelivered(roundTrip.deployment());
-      case TroupeGfs.PINNED -> TroupeGfs.pinned(roundTrip.deployment());
+      case TroupeGfs.NAME, TroupeGfs.PINNED -> TroupeGfs.named(system, roundTrip.deployment());
       case Hdfs.NAME -> Hdfs.prepare(reporting.programs(NAME), reporting::progress);
       default -> new PlainDisk();
     };

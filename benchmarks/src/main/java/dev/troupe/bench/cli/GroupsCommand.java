@@ -9,12 +9,9 @@ import dev.troupe.bench.plan.Timing;
 import dev.troupe.bench.result.Machine;
 import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Table;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,34 +84,28 @@ final class GroupsCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     GroupsPlan plan = plan();
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
     Machine machine = reporting.machine();
-    plan.systems().forEach(each -> err.println(each.name() + ": " + each.setup()));
-    GroupsBench bench = new GroupsBench(plan, err::println);
+    plan.systems().forEach(each -> reporting.progress(each.name() + ": " + each.setup()));
+    GroupsBench bench = new GroupsBench(plan, reporting::progress);
     bench.run();
     List<Groups> systems = plan.systems();
-    out.println(new Table(bench.samples(), systems, "outstanding").of(plan.loads()));
-    out.println(new NodeTable(bench.nodes(), systems.get(0), systems.get(1)).text());
-    err.println("all samples are in " + report(plan, machine, bench));
+    reporting.print(new Table(bench.samples(), systems, "outstanding").of(plan.loads()));
+    reporting.print(new NodeTable(bench.nodes(), systems.get(0), systems.get(1)).text());
+    Instant now = Reporting.now();
+    Path file = reporting.file(NAME, now, "json");
+    new Report(NAME, machine, plan.figures(), systems, plan.loads(), bench.samples())
+        .with("nodes", bench.nodes().figures())
+        .writeTo(file, now);
+    reporting.progress("all samples are in " + file);
     return 0;
   }
 
-  private Path report(GroupsPlan plan, Machine machine, GroupsBench bench) throws IOException {
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Path file = reporting.folder().resolve(Report.name(NAME, now) + ".json");
-    new Report(NAME, machine, plan.figures(), plan.systems(), plan.loads(), bench.samples())
-        .with("nodes", bench.nodes().figures())
-        .writeTo(file, now);
-    return file;
-  }
-
   private GroupsPlan plan() {
-    Bounds.check(spec, points.seconds, warmUp, points.runs);
-    Bounds.within(spec, "--quiet", quiet, 1, Bounds.MAX_SECONDS);
-    Bounds.within(spec, "--groups", groups, 2, Groups.MAX);
-    outstanding.forEach(n -> Bounds.within(spec, "--outstanding", n, 1, Load.MAX_OUTSTANDING));
-    Bounds.within(spec, "--heap", heap, 128, MAX_HEAP);
+    reporting.checkTimes(points.seconds, warmUp, points.runs);
+    reporting.within("--quiet", quiet, 1, Bounds.MAX_SECONDS);
+    reporting.within("--groups", groups, 2, Groups.MAX);
+    outstanding.forEach(n -> reporting.within("--outstanding", n, 1, Load.MAX_OUTSTANDING));
+    reporting.within("--heap", heap, 128, MAX_HEAP);
     return new GroupsPlan(
         groups,
         outstanding,

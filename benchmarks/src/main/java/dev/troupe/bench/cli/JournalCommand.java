@@ -60,10 +60,7 @@ final class JournalCommand extends ReportingCommand {
     reporting.within("--events", events, 1, 100_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
-    if (carrier == Carrier.TCP) {
-      throw mistake("--transport is artery or lane, not tcp");
-    }
-    Transport transport = new Transport(carrier, false);
+    Transport transport = Transports.ours(spec, carrier, false);
     reporting.begin(transport);
     Stints stints =
         new JournalBench(

@@ -1,6 +1,5 @@
 package dev.troupe.bench.cli;
 
-import dev.troupe.bench.everyday.Checkout;
 import dev.troupe.bench.mapreduce.DrawnBench;
 import dev.troupe.bench.mapreduce.DrawnTimes;
 import dev.troupe.bench.mapreduce.JobKind;
@@ -254,10 +253,6 @@ final class MapReduceCommand extends ReportingCommand {
     return times.faults().isEmpty() ? 0 : 1;
   }
 
-  private boolean isGiven(String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
   private void checkDrawn() {
     for (String option :
         List.of(
@@ -341,17 +336,9 @@ final class MapReduceCommand extends ReportingCommand {
       }
     }
     if (beside != null) {
-      TroupeJobs other = troupe.beside(otherLauncher(programs));
+      TroupeJobs other = troupe.beside(checkoutBeside(beside, NAME).launcher());
       besideNodes.forEach(count -> measured.add(other.on(count)));
     }
     return measured;
-  }
-
-  private Path otherLauncher(Path programs) throws InterruptedException {
-    try {
-      return new Checkout(TroupeJobs.NAME, Launcher.path(spec)).other(beside, programs).launcher();
-    } catch (IOException e) {
-      throw mistake("--beside needs a commit or a checkout: " + e.getMessage());
-    }
   }
 }

@@ -11,11 +11,9 @@ import dev.troupe.bench.result.Machine;
 import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Samples;
 import dev.troupe.bench.result.Table;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,28 +78,25 @@ final class RaftCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     Plan plan = plan();
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
     if (layout == Layout.IN_PROCESS) {
       System.setOut(System.err); // what the systems' libraries print is not for the table
     }
     Machine machine = reporting.machine();
     reporting.introduce(plan.peers());
-    Samples samples = new RaftBench(plan, err::println).run();
-    out.println(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    String name = Report.name(NAME, now);
-    Path file = reporting.folder().resolve(name + ".json");
+    Samples samples = new RaftBench(plan, reporting::progress).run();
+    reporting.print(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
+    Instant now = Reporting.now();
+    Path file = reporting.file(NAME, now, "json");
     new Report(NAME, machine, plan.figures(), plan.peers(), plan.loads(), samples)
         .writeTo(file, now);
-    Path drawing = reporting.folder().resolve(name + ".png");
+    Path drawing = reporting.file(NAME, now, "png");
     new Plot(machine, plan, samples).writeTo(drawing, now);
-    err.println("all samples are in " + file + ", and drawn in " + drawing);
+    reporting.progress("all samples are in " + file + ", and drawn in " + drawing);
     return 0;
   }
 
   private Plan plan() {
-    Bounds.check(spec, points.seconds, warmUp, points.runs);
+    reporting.checkTimes(points.seconds, warmUp, points.runs);
     return new Plan(
         layout,
         peers(),

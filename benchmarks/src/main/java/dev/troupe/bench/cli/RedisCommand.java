@@ -15,11 +15,9 @@ import dev.troupe.bench.result.Samples;
 import dev.troupe.bench.result.Table;
 import dev.troupe.bench.result.Transport;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -72,12 +70,12 @@ final class RedisCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
-    Bounds.check(spec, points.seconds, warmUp, points.runs);
+    reporting.checkTimes(points.seconds, warmUp, points.runs);
     try {
       RedisBenchmark tool = RedisBenchmark.installed();
       return measure(plan(RedisStore.installed()), tool);
     } catch (MissingProgramException e) {
-      spec.commandLine().getErr().println(e.getMessage());
+      reporting.progress(e.getMessage());
       return ExitCode.SOFTWARE;
     }
   }
@@ -106,18 +104,17 @@ final class RedisCommand extends ReportingCommand {
 
   private int measure(RedisPlan plan, RedisBenchmark tool)
       throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
     Machine machine = reporting.machine();
     reporting.introduce(plan.stores());
-    Samples samples = new RedisBench(plan, tool, err::println).run();
-    out.println(new Table(samples, plan.stores(), "load").of(plan.loads()));
-    Shares.of(samples, plan.stores(), plan.loads()).ifPresent(table -> out.println("\n" + table));
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Path file = json == null ? reporting.folder().resolve(Report.name(NAME, now) + ".json") : json;
+    Samples samples = new RedisBench(plan, tool, reporting::progress).run();
+    reporting.print(new Table(samples, plan.stores(), "load").of(plan.loads()));
+    Shares.of(samples, plan.stores(), plan.loads())
+        .ifPresent(table -> reporting.print("\n" + table));
+    Instant now = Reporting.now();
+    Path file = json == null ? reporting.file(NAME, now, "json") : json;
     new Report(NAME, machine, plan.figures(), plan.stores(), plan.loads(), samples)
         .writeTo(file, now);
-    err.println("all samples are in " + file);
+    reporting.progress("all samples are in " + file);
     return ExitCode.OK;
   }
 }

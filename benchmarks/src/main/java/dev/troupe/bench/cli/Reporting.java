@@ -40,8 +40,18 @@ final class Reporting {
 
   private Machine machine;
 
-  Path folder() {
-    return folder;
+  void print(String table) {
+    spec.commandLine().getOut().println(table);
+  }
+
+  /** The file of a report of this time. */
+  Path file(String benchmark, Instant at, String extension) {
+    return folder.resolve(Report.name(benchmark, at) + "." + extension);
+  }
+
+  /** The time that a report has. */
+  static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS);
   }
 
   Path data() {
@@ -116,7 +126,7 @@ final class Reporting {
       List<Map<String, Object>> samples) {
     try {
       new Figures(benchmark, machine, plan, summary, samples)
-          .writeTo(partial(benchmark, "json"), Instant.now().truncatedTo(ChronoUnit.SECONDS));
+          .writeTo(partial(benchmark, "json"), now());
       Files.writeString(partial(benchmark, "txt"), table + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -135,9 +145,9 @@ final class Reporting {
       Map<String, Object> summary,
       List<Map<String, Object>> samples)
       throws IOException {
-    spec.commandLine().getOut().println(table);
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Path file = folder.resolve(Report.name(benchmark, now) + ".json");
+    print(table);
+    Instant now = now();
+    Path file = file(benchmark, now, "json");
     new Figures(benchmark, machine, plan, summary, samples).writeTo(file, now);
     Files.deleteIfExists(partial(benchmark, "json"));
     Files.deleteIfExists(partial(benchmark, "txt"));
@@ -150,6 +160,16 @@ final class Reporting {
    * @throws ParameterException that names it, if it is out of its bounds
    */
   void within(String option, long value, long least, long most) {
-    Bounds.within(spec, option, value, least, most);
+    if (value < least || value > most) {
+      throw new ParameterException(
+          spec.commandLine(), option + " must be from " + least + " to " + most + ", not " + value);
+    }
+  }
+
+  /** Checks the three options that say how long and how often is measured. */
+  void checkTimes(int seconds, int warmUp, int runs) {
+    within("--seconds", seconds, 1, Bounds.MAX_SECONDS);
+    within("--warm-up", warmUp, 1, Bounds.MAX_SECONDS);
+    within("--runs", runs, 1, Bounds.MAX_RUNS);
   }
 }

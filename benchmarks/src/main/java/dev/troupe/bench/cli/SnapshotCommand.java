@@ -23,7 +23,6 @@ final class SnapshotCommand extends ReportingCommand {
   private static final long MOST_STATE = 16_000_000_000L;
   private static final int MOST_RATE = 20_000;
   private static final int MOST_SNAPSHOTS = 100;
-  private static final int MOST_SECONDS = 3_600;
   private static final int LEAST_HEAP = 128;
   private static final int MOST_HEAP = 64_000;
 
@@ -67,7 +66,7 @@ final class SnapshotCommand extends ReportingCommand {
     reporting.within("--state", state, LEAST_STATE, MOST_STATE);
     reporting.within("--rate", rate, 1, MOST_RATE);
     reporting.within("--snapshots", snapshots, 1, MOST_SNAPSHOTS);
-    reporting.within("--warm-up", warmUp, 0, MOST_SECONDS);
+    reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
     int megabytes = heap == null ? SnapshotPlan.heapFor(state) : heap;
     reporting.within("--heap", megabytes, LEAST_HEAP, MOST_HEAP);
     SnapshotPlan plan =

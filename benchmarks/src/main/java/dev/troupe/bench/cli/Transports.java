@@ -43,9 +43,14 @@ final class Transports {
 
   /** Ours in one such group. */
   List<Transport> ours(boolean withTls) {
-    if (carriers.contains(Carrier.TCP)) {
+    return carriers.stream().distinct().map(carrier -> ours(spec, carrier, withTls)).toList();
+  }
+
+  /** Refuses a carrier that is not one of ours. */
+  static Transport ours(CommandSpec spec, Carrier carrier, boolean withTls) {
+    if (carrier == Carrier.TCP) {
       throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
     }
-    return carriers.stream().distinct().map(carrier -> new Transport(carrier, withTls)).toList();
+    return new Transport(carrier, withTls);
   }
 }

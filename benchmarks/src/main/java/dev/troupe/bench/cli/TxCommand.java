@@ -63,20 +63,18 @@ final class TxCommand extends ReportingCommand {
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
     turns.check(reporting, 0);
-    if (carrier == Carrier.TCP) {
-      throw mistake("--transport is artery or lane, not tcp");
-    }
+    Transport transport = Transports.ours(spec, carrier, false);
     Map<String, Stints> all = new LinkedHashMap<>();
     List<String> tables = new ArrayList<>();
     Duration turn = Duration.ofSeconds(turns.seconds);
     Path launcher = only.contains(Part.STORE) ? Launcher.path(spec) : null;
-    reporting.begin(new Transport(carrier, false));
+    reporting.begin(transport);
     if (only.contains(Part.STORE)) {
       TxBench.Figures store =
           new TxBench(
                   launcher,
                   reporting.data(NAME),
-                  new Transport(carrier, false),
+                  transport,
                   clients,
                   turns.runs,
                   turn,

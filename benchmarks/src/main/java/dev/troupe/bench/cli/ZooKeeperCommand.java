@@ -29,7 +29,7 @@ final class ZooKeeperCommand extends ReportingCommand {
 
   @Override
   public Integer call() throws Exception {
-    Bounds.check(spec, turns.seconds, turns.warmUp, turns.runs);
+    reporting.checkTimes(turns.seconds, turns.warmUp, turns.runs);
     reporting.within("--kills", kills, 0, Bounds.MAX_RUNS);
     Path launcher = Launcher.path(spec);
     reporting.begin();

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -46,7 +45,7 @@ public record RaftBench(Plan plan, Consumer<String> progress) {
       for (Load load : plan.loads()) {
         Sample sample = driver.run(load, Plan.SETTLE, plan.measured());
         samples.add(peer.name(), load, sample);
-        progress.accept(line(run, peer, load, sample));
+        progress.accept(load.line(run, peer, sample));
       }
       driver.settle();
     }
@@ -65,18 +64,5 @@ public record RaftBench(Plan plan, Consumer<String> progress) {
       processes.add(ProcessHandle.current());
     }
     return new Meter(processes);
-  }
-
-  private static String line(int run, Peer peer, Load load, Sample sample) {
-    return String.format(
-        Locale.ROOT,
-        "run %d, %s, %d outstanding: %,.0f %ss/s, p99 %.2f ms%s",
-        run,
-        peer.name(),
-        load.outstanding(),
-        sample.perSecond(),
-        load.kind(),
-        sample.p99Millis(),
-        sample.failed() == 0 ? "" : ", " + sample.failed() + " failed");
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.bench.failover;
 
-import dev.troupe.bench.result.Quantiles;
+import dev.troupe.bench.result.Spread;
 import dev.troupe.bench.result.TextTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,13 +56,13 @@ public record FailoverTimes(List<Failover> each, long acknowledged, long failed)
     rows()
         .forEach(
             (what, values) -> {
-              Quantiles found = Quantiles.of(values);
+              Spread found = Spread.of(values);
               table.row(
                   what,
                   TextTable.number(found.median(), 0),
                   TextTable.number(found.least(), 0),
-                  TextTable.number(found.most(), 0),
-                  TextTable.number(found.percentile(TENTH), 0),
+                  TextTable.number(found.greatest(), 0),
+                  TextTable.number(Spread.percentile(values, TENTH), 0),
                   Integer.toString(values.size()));
             });
     return table.toString();
@@ -71,11 +71,12 @@ public record FailoverTimes(List<Failover> each, long acknowledged, long failed)
   /** For programs: names and values of JSON. */
   public Map<String, Object> summary() {
     Map<String, Object> summary = new LinkedHashMap<>();
-    Quantiles answered = Quantiles.of(all(time -> OptionalDouble.of(time.answered())));
+    List<Double> values = each.stream().map(Failover::answered).toList();
+    Spread answered = Spread.of(values);
     summary.put("medianMillis", answered.median());
     summary.put("leastMillis", answered.least());
-    summary.put("mostMillis", answered.most());
-    summary.put("p90Millis", answered.percentile(TENTH));
+    summary.put("mostMillis", answered.greatest());
+    summary.put("p90Millis", Spread.percentile(values, TENTH));
     summary.put("acknowledgedWrites", acknowledged);
     summary.put("failedWrites", failed);
     return summary;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Ours: three nodes with the settings that they are delivered with. */
-public record TroupeGfs(Deployment where, String version, boolean pinned) implements FileSystems {
+public record TroupeGfs(String name, Deployment where, String version) implements FileSystems {
 
   /** As on the command line. */
   public static final String NAME = "troupe";
@@ -14,19 +14,14 @@ public record TroupeGfs(Deployment where, String version, boolean pinned) implem
   /** The same nodes with the master's log on one of them, as HDFS has it on its one name node. */
   public static final String PINNED = "troupe-pinned";
 
-  /** As it is delivered; built before this returns, if it was not. */
-  public static TroupeGfs asDelivered(Deployment where) throws IOException, InterruptedException {
-    return new TroupeGfs(where, TroupeNodes.version(where.launcher()), false);
+  /** One of the two by its name; built before this returns, if it was not. */
+  public static TroupeGfs named(String name, Deployment where)
+      throws IOException, InterruptedException {
+    return new TroupeGfs(name, where, TroupeNodes.version(where.launcher()));
   }
 
-  /** The same with a pinned master. */
-  public static TroupeGfs pinned(Deployment where) throws IOException, InterruptedException {
-    return new TroupeGfs(where, TroupeNodes.version(where.launcher()), true);
-  }
-
-  @Override
-  public String name() {
-    return pinned ? PINNED : NAME;
+  private boolean pinned() {
+    return name.equals(PINNED);
   }
 
   @Override
@@ -34,7 +29,7 @@ public record TroupeGfs(Deployment where, String version, boolean pinned) implem
     return "three nodes by "
         + where.label()
         + ", with troupe.gfs.sync = ack, so three replicas sync each write, and "
-        + (pinned ? "the pinned master its log" : "two of three nodes the master's log");
+        + (pinned() ? "the pinned master its log" : "two of three nodes the master's log");
   }
 
   @Override
@@ -44,7 +39,7 @@ public record TroupeGfs(Deployment where, String version, boolean pinned) implem
 
   @Override
   public MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException {
-    String settings = pinned ? "troupe.gfs.master-node = n1" : "";
+    String settings = pinned() ? "troupe.gfs.master-node = n1" : "";
     return GfsFiles.start(where.nodes(folder, settings), clients);
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.bench.groups;
 
 import dev.troupe.bench.drive.Meter;
 import dev.troupe.bench.drive.Turns;
+import dev.troupe.bench.plan.Load;
 import dev.troupe.bench.plan.Plan;
 import dev.troupe.bench.result.Sample;
 import dev.troupe.bench.result.Samples;
@@ -75,13 +76,13 @@ public final class GroupsBench {
   private void load(int run, Groups system, GroupsClient client)
       throws IOException, InterruptedException {
     Duration share = plan.warmUp().dividedBy(2L * plan.loads().size());
-    for (GroupsLoad load : plan.loads()) {
+    for (Load load : plan.loads()) {
       client.run(load.outstanding(), share, share);
     }
-    for (GroupsLoad load : plan.loads()) {
+    for (Load load : plan.loads()) {
       Sample sample = client.run(load.outstanding(), Plan.SETTLE, plan.measured());
       samples.add(system.name(), load, sample);
-      progress.accept(line(run, system, load, sample));
+      progress.accept(load.line(run, system, sample));
     }
   }
 
@@ -127,18 +128,6 @@ public final class GroupsBench {
         system.name(),
         seconds(start),
         led.stream().map(BitSet::cardinality).toList());
-  }
-
-  private static String line(int run, Groups system, GroupsLoad load, Sample sample) {
-    return String.format(
-        Locale.ROOT,
-        "run %d, %s, %s outstanding: %,.0f writes/s, p99 %.2f ms%s",
-        run,
-        system.name(),
-        load.label(),
-        sample.perSecond(),
-        sample.p99Millis(),
-        sample.failed() == 0 ? "" : ", " + sample.failed() + " failed");
   }
 
   private static String moves(List<BitSet> first, List<BitSet> loaded, List<BitSet> quiet) {

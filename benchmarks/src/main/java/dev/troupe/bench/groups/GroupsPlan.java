@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * What is measured, and for how long.
@@ -35,17 +36,17 @@ public record GroupsPlan(
   /** The length of a command. */
   static final int COMMAND_BYTES = 256;
 
+  /** Many groups are to do at least as much as one. */
+  private static final OptionalDouble AIM = OptionalDouble.of(1);
+
   /** Many, and one; in this order they take turns. */
   public List<Groups> systems() {
     return List.of(new Groups(groups, heapBytes, timing), new Groups(1, heapBytes, timing));
   }
 
   /** In the order in which they are measured. */
-  public List<GroupsLoad> loads() {
-    return outstanding.stream()
-        .distinct()
-        .map(count -> new GroupsLoad(new Load(true, count)))
-        .toList();
+  public List<Load> loads() {
+    return outstanding.stream().distinct().map(count -> new Load(true, count, AIM)).toList();
   }
 
   /** What reports tell of it, beside the systems and the load. */

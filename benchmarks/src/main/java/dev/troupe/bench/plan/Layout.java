@@ -11,13 +11,8 @@ public enum Layout {
   IN_PROCESS;
 
   /** As on the command line and in reports. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /** As {@link #label}. */
   @Override
   public String toString() {
-    return label();
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

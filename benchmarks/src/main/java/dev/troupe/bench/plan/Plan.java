@@ -40,7 +40,7 @@ public record Plan(
   /** What reports tell of it, beside the systems and loads. */
   public Map<String, Object> figures() {
     Map<String, Object> figures = new LinkedHashMap<>();
-    figures.put("layout", layout.label());
+    figures.put("layout", layout.toString());
     figures.put("runs", runs);
     figures.put("warmUpSeconds", warmUp.toSeconds());
     figures.put("seconds", measured.toSeconds());

@@ -1,7 +1,6 @@
 package dev.troupe.bench.recovery;
 
 import dev.troupe.bench.result.TextTable;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,9 +25,7 @@ public record RecoveryStages(List<Stage> stages, double filledSeconds) {
 
   /** For programs: names and values of JSON. */
   public Map<String, Object> summary() {
-    Map<String, Object> summary = new LinkedHashMap<>();
-    summary.put("filledSeconds", filledSeconds);
-    return summary;
+    return Map.of("filledSeconds", filledSeconds);
   }
 
   /** Each stage, likewise. */

@@ -5,7 +5,6 @@ import dev.troupe.bench.result.TextTable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * How the leader stood at one moment.
@@ -59,8 +58,8 @@ record Stage(
         seconds(start.map(Start::recovered)),
         seconds(start.map(Start::led)),
         seconds(start.map(Start::answered)),
-        megabytes(memory.resident()),
-        megabytes(memory.peak()),
+        TextTable.megabytes(memory.resident()),
+        TextTable.megabytes(memory.peak()),
         TextTable.number(heapAlive / MEGABYTE, 0),
         TextTable.number(logBytes / MEGABYTE, 0),
         TextTable.number(disk / MEGABYTE, 1));
@@ -68,10 +67,6 @@ record Stage(
 
   private static String seconds(Optional<Double> value) {
     return value.map(seconds -> TextTable.number(seconds, 1)).orElse("-");
-  }
-
-  private static String megabytes(OptionalLong bytes) {
-    return bytes.isPresent() ? TextTable.number(bytes.getAsLong() / MEGABYTE, 0) : "-";
   }
 
   Map<String, Object> figures() {

@@ -1,10 +1,7 @@
 package dev.troupe.bench.result;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -25,23 +22,15 @@ public record Figures(
     Map<String, Object> summary,
     List<Map<String, Object>> samples) {
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-
   /** Writes it to a file, whose folder is made. */
   public void writeTo(Path file, Instant at) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.writeString(file, JSON.writeValueAsString(tree(at)) + "\n");
+    Report.write(tree(at), file);
   }
 
   ObjectNode tree(Instant at) {
-    ObjectNode root = JSON.createObjectNode();
-    root.put("benchmark", benchmark);
-    root.put("at", at.toString());
-    Report.machine(root.putObject("machine"), machine);
-    root.set("plan", JSON.valueToTree(plan));
-    root.set("summary", JSON.valueToTree(summary));
-    root.set("samples", JSON.valueToTree(samples));
+    ObjectNode root = Report.head(benchmark, at, machine, plan);
+    root.set("summary", Report.JSON.valueToTree(summary));
+    root.set("samples", Report.JSON.valueToTree(samples));
     return root;
   }
 }

@@ -15,8 +15,7 @@ import java.util.Map;
 /** The same as the table and every sample, as JSON, for whoever draws or compares it later. */
 public final class Report {
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+  static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
   private final String benchmark;
   private final Machine machine;
@@ -63,16 +62,16 @@ public final class Report {
 
   /** Writes it to a file, whose folder is made. */
   public void writeTo(Path file, Instant at) throws IOException {
+    write(tree(at), file);
+  }
+
+  static void write(ObjectNode tree, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.writeString(file, JSON.writeValueAsString(tree(at)) + "\n");
+    Files.writeString(file, JSON.writeValueAsString(tree) + "\n");
   }
 
   ObjectNode tree(Instant at) {
-    ObjectNode root = JSON.createObjectNode();
-    root.put("benchmark", benchmark);
-    root.put("at", at.toString());
-    machine(root.putObject("machine"), machine);
-    root.set("plan", JSON.valueToTree(plan));
+    ObjectNode root = head(benchmark, at, machine, plan);
     ArrayNode all = root.putArray("systems");
     for (Measured system : systems) {
       ObjectNode node = all.addObject();
@@ -92,20 +91,28 @@ public final class Report {
     return root;
   }
 
-  static void machine(ObjectNode node, Machine machine) {
+  /** What each report begins with. */
+  static ObjectNode head(String benchmark, Instant at, Machine machine, Map<String, Object> plan) {
+    ObjectNode root = JSON.createObjectNode();
+    root.put("benchmark", benchmark);
+    root.put("at", at.toString());
+    ObjectNode node = root.putObject("machine");
     node.put("processors", machine.processors());
     node.put("system", machine.system());
     node.put("architecture", machine.architecture());
     node.put("java", machine.java());
     node.put("loadBefore", machine.load());
     node.put("syncMicros", machine.syncMicros());
+    root.set("plan", JSON.valueToTree(plan));
+    return root;
   }
 
   private void point(ObjectNode node, Measured system, Point point) {
     node.put("system", system.name());
     node.setAll((ObjectNode) JSON.valueToTree(point.figures()));
     point.aim().ifPresent(aim -> node.put("aim", aim));
-    spread(node.putObject("perSecond"), samples.spread(system.name(), point, Sample::perSecond));
+    node.set(
+        "perSecond", JSON.valueToTree(samples.spread(system.name(), point, Sample::perSecond)));
     if (!system.ours()) {
       ratios(node, system, point);
     }
@@ -117,17 +124,10 @@ public final class Report {
   private void ratios(ObjectNode node, Measured other, Point point) {
     for (Measured ours : systems) {
       if (samples.isSetBeside(ours, other, point) && Samples.comparable(ours, other, point)) {
-        spread(
-            node.withObjectProperty("ratios").putObject(ours.name()),
-            samples.ratio(ours.name(), other.name(), point));
+        Spread ratio = samples.ratio(ours.name(), other.name(), point);
+        node.withObjectProperty("ratios").set(ours.name(), JSON.valueToTree(ratio));
       }
     }
-  }
-
-  private static void spread(ObjectNode node, Spread spread) {
-    node.put("median", spread.median());
-    node.put("least", spread.least());
-    node.put("greatest", spread.greatest());
   }
 
   private static void sample(ObjectNode node, Sample sample) {

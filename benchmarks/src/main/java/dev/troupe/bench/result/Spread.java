@@ -24,6 +24,12 @@ public record Spread(double median, double least, double greatest) {
     return new Spread(median, sorted[0], sorted[last]);
   }
 
+  /** The least value that is not less than so many hundredths of all (the nearest rank). */
+  public static double percentile(Collection<Double> values, int percent) {
+    int rank = (int) Math.ceil(percent / 100.0 * values.size());
+    return values.stream().sorted().toList().get(Math.max(rank, 1) - 1);
+  }
+
   /** The quotients of pairs that were measured one after the other. */
   public static Spread ofRatios(double[] above, double[] below) {
     if (above.length != below.length) {

@@ -3,6 +3,7 @@ package dev.troupe.bench.result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +33,11 @@ public final class TextTable {
   /** A number for people. */
   public static String number(double value, int digits) {
     return String.format(Locale.ROOT, "%,." + digits + "f", value);
+  }
+
+  /** Whole megabytes for people; a dash if they are not known. */
+  public static String megabytes(OptionalLong bytes) {
+    return bytes.isPresent() ? number(bytes.getAsLong() / 1e6, 0) : "-";
   }
 
   /** Without a line's end at its end. */

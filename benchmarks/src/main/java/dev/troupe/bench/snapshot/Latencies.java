@@ -1,8 +1,9 @@
 package dev.troupe.bench.snapshot;
 
-import dev.troupe.bench.result.Quantiles;
+import dev.troupe.bench.result.Spread;
 import dev.troupe.bench.result.TextTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 final class Latencies {
 
   private static final double MICROS_IN_MILLI = 1000;
-  private static final double MICROS_IN_SECOND = 1_000_000;
   private static final int[] PERCENTILES = {50, 99};
 
   private final Map<Phase, List<Double>> millis = new EnumMap<>(Phase.class);
@@ -52,13 +52,12 @@ final class Latencies {
     TextTable table = new TextTable("ms, while", "writes", "p50", "p99", "worst");
     millis.forEach(
         (phase, values) -> {
-          Quantiles found = Quantiles.of(values);
           table.row(
               phase.label(),
               TextTable.number(values.size(), 0),
-              TextTable.number(found.percentile(PERCENTILES[0]), 1),
-              TextTable.number(found.percentile(PERCENTILES[1]), 1),
-              TextTable.number(found.most(), 1));
+              TextTable.number(Spread.percentile(values, PERCENTILES[0]), 1),
+              TextTable.number(Spread.percentile(values, PERCENTILES[1]), 1),
+              TextTable.number(Collections.max(values), 1));
         });
     return table.toString();
   }
@@ -68,20 +67,14 @@ final class Latencies {
     List<Map<String, Object>> all = new ArrayList<>();
     millis.forEach(
         (phase, values) -> {
-          Quantiles found = Quantiles.of(values);
           Map<String, Object> figures = new LinkedHashMap<>();
           figures.put("while", phase.name());
           figures.put("writes", values.size());
           for (int percent : PERCENTILES) {
-            figures.put("p" + percent + "Millis", found.percentile(percent));
+            figures.put("p" + percent + "Millis", Spread.percentile(values, percent));
           }
-          figures.put("worstMillis", found.most());
-          figures.put(
-              "seconds",
-              windows.stream()
-                  .filter(window -> window.phase() == phase)
-                  .map(window -> window.micros() / MICROS_IN_SECOND)
-                  .toList());
+          figures.put("worstMillis", Collections.max(values));
+          figures.put("seconds", Window.seconds(windows, phase));
           all.add(figures);
         });
     return all;

@@ -2,13 +2,12 @@ package dev.troupe.bench.snapshot;
 
 import dev.troupe.bench.node.Heard;
 import dev.troupe.bench.node.Said;
-import dev.troupe.bench.result.Quantiles;
+import dev.troupe.bench.result.Spread;
 import dev.troupe.bench.result.TextTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
 /** What was measured. */
@@ -64,13 +63,9 @@ public final class SnapshotTimes {
   }
 
   private void seconds(String name, Phase phase) {
-    List<Double> all =
-        windows.stream()
-            .filter(window -> window.phase() == phase)
-            .map(window -> window.micros() / MICROS_IN_SECOND)
-            .toList();
+    List<Double> all = Window.seconds(windows, phase);
     if (!all.isEmpty()) {
-      times.put(name, Quantiles.of(all).median());
+      times.put(name, Spread.of(all).median());
     }
   }
 
@@ -97,8 +92,8 @@ public final class SnapshotTimes {
     for (MemoryOf each : memory) {
       space.row(
           each.whose(),
-          megabytes(each.memory().resident()),
-          megabytes(each.memory().peak()),
+          TextTable.megabytes(each.memory().resident()),
+          TextTable.megabytes(each.memory().peak()),
           TextTable.number(each.heapUsed() / MEGABYTE, 0));
     }
     return latencies.table() + "\n" + figures + "\n\n" + space;
@@ -107,10 +102,6 @@ public final class SnapshotTimes {
   /** As a report's name would be said. */
   static String words(String name) {
     return name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
-  }
-
-  private static String megabytes(OptionalLong bytes) {
-    return bytes.isPresent() ? TextTable.number(bytes.getAsLong() / MEGABYTE, 0) : "-";
   }
 
   /** For programs: names and values of JSON. */

@@ -46,4 +46,12 @@ record Window(Phase phase, long begin, long end) {
     begun.values().forEach(begin -> windows.add(new Window(Phase.TAKING, begin, until)));
     return windows;
   }
+
+  /** How long each of those of a phase has lasted. */
+  static List<Double> seconds(List<Window> windows, Phase phase) {
+    return windows.stream()
+        .filter(each -> each.phase == phase)
+        .map(each -> each.micros() / 1e6)
+        .toList();
+  }
 }

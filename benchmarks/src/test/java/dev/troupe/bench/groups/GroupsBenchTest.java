@@ -2,6 +2,7 @@ package dev.troupe.bench.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.bench.plan.Load;
 import dev.troupe.bench.plan.Timing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,6 @@ class GroupsBenchTest {
             1 << 30,
             Timing.MANY,
             Path.of("none"));
-    assertThat(plan.loads()).extracting(GroupsLoad::outstanding).containsExactly(1024, 65_536);
+    assertThat(plan.loads()).extracting(Load::outstanding).containsExactly(1024, 65_536);
   }
 }
