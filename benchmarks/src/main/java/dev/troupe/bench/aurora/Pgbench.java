@@ -77,12 +77,7 @@ record Pgbench(Path program, Path folder, int clients) {
     words.addAll(List.of("-T", "" + seconds, "-l", "--log-prefix=" + logs.resolve("log")));
     words.addAll(options);
     words.add(server.connectionString());
-    Process process =
-        new ProcessBuilder(words)
-            .redirectErrorStream(true)
-            .redirectOutput(logs.resolve("out").toFile())
-            .start();
-    return new Running(process, logs);
+    return new Running(Program.logging(words, logs.resolve("out")).start(), logs);
   }
 
   /** One that is under way. */

@@ -1,23 +1,21 @@
 package dev.troupe.bench.drive;
 
-import dev.troupe.bench.peer.Peer;
+import dev.troupe.bench.launch.Program;
 import dev.troupe.bench.peer.Replica;
 import dev.troupe.bench.peer.ReplicaPlace;
 import dev.troupe.bench.server.Front;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /**
@@ -44,22 +42,37 @@ public final class ServerProcess implements AutoCloseable {
     this.log = log;
   }
 
-  static ServerProcess start(Peer peer, ReplicaPlace place) throws IOException {
-    return start(
-        place, JavaCommand.HEAP_MEGABYTES, List.of(), List.of("server", "--peer", peer.name()));
+  /**
+   * Starts three, each with a folder below this one, and returns when they serve.
+   *
+   * @param heapMegabytes of each JVM, from the start
+   * @param javaOptions beside the usual ones
+   * @param arguments what each JVM is to be; where it is, is added
+   */
+  public static List<ServerProcess> startThree(
+      Path folder, int heapMegabytes, List<String> javaOptions, List<String> arguments)
+      throws IOException {
+    List<Integer> ports = FreePorts.find(3);
+    List<ServerProcess> servers = new ArrayList<>();
+    try {
+      for (int i = 0; i < ports.size(); i++) {
+        ReplicaPlace place = new ReplicaPlace(i, ports, folder.resolve(ReplicaPlace.name(i)));
+        servers.add(start(place, command(place, heapMegabytes, javaOptions, arguments)));
+      }
+      for (ServerProcess server : servers) {
+        server.awaitReady();
+      }
+      return servers;
+    } catch (IOException e) {
+      closeAll(servers);
+      throw e;
+    }
   }
 
-  /**
-   * Starts one.
-   *
-   * @param heapMegabytes of its JVM, from the start
-   * @param javaOptions beside the usual ones
-   * @param arguments what the JVM is to be; where it is, is added
-   */
-  public static ServerProcess start(
-      ReplicaPlace place, int heapMegabytes, List<String> javaOptions, List<String> arguments)
-      throws IOException {
-    return start(place, command(place, heapMegabytes, javaOptions, arguments));
+  /** Asks all to stop, before the first is waited for. */
+  public static void closeAll(Collection<ServerProcess> servers) {
+    servers.forEach(ServerProcess::askToStop);
+    servers.forEach(ServerProcess::close);
   }
 
   /**
@@ -119,8 +132,7 @@ public final class ServerProcess implements AutoCloseable {
    * @throws IOException if it ends instead, or takes too long and is ended
    */
   public void awaitReady() throws IOException {
-    Executor later = CompletableFuture.delayedExecutor(START_LIMIT.toSeconds(), TimeUnit.SECONDS);
-    CompletableFuture<?> end = CompletableFuture.runAsync(this::endIfNotReady, later);
+    Future<?> end = Program.endAfter(START_LIMIT, this::endIfNotReady);
     try {
       readPort();
     } finally {
@@ -135,8 +147,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   private void readPort() throws IOException {
-    BufferedReader said =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+    BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
     for (String line = said.readLine(); line != null; line = said.readLine()) {
       if (line.startsWith(READY)) {
         frontPort = Integer.parseInt(line.substring(READY.length()));
@@ -162,7 +173,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Lets it go; it then ends by itself. */
-  public void askToStop() {
+  private void askToStop() {
     try {
       process.getOutputStream().close();
     } catch (IOException e) {
@@ -174,14 +185,6 @@ public final class ServerProcess implements AutoCloseable {
   @Override
   public void close() {
     askToStop();
-    try {
-      if (process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        return;
-      }
-      process.destroyForcibly().waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    Program.awaitEnd(process, STOP_LIMIT);
   }
 }

@@ -21,7 +21,7 @@ public interface Servers extends AutoCloseable {
       Certificate.of(folder).create();
     }
     return switch (layout) {
-      case SOCKETS -> SocketServers.start(peer, folder);
+      case SOCKETS -> new SocketServers(peer, folder);
       case IN_PROCESS -> InProcessServers.start(peer, folder);
     };
   }

@@ -15,37 +15,21 @@ import java.util.Optional;
 /** Three server JVMs on loopback. */
 final class SocketServers implements Servers {
 
-  private static final int REPLICAS = 3;
   private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Peer peer;
   private final Path folder;
-  private final List<ServerProcess> servers = new ArrayList<>();
+  private final List<ServerProcess> servers;
   private final List<Client> clients = new ArrayList<>();
 
-  private SocketServers(Peer peer, Path folder) {
+  SocketServers(Peer peer, Path folder) throws IOException {
     this.peer = peer;
     this.folder = folder;
-  }
-
-  static SocketServers start(Peer peer, Path folder) throws IOException {
-    List<Integer> ports = FreePorts.find(REPLICAS);
-    SocketServers all = new SocketServers(peer, folder);
-    try {
-      for (int i = 0; i < REPLICAS; i++) {
-        Path own = folder.resolve(ReplicaPlace.name(i));
-        all.servers.add(ServerProcess.start(peer, new ReplicaPlace(i, ports, own)));
-      }
-      for (ServerProcess server : all.servers) {
-        server.awaitReady();
-      }
-      return all;
-    } catch (IOException e) {
-      all.close();
-      throw e;
-    }
+    List<String> arguments = List.of("server", "--peer", peer.name());
+    this.servers =
+        ServerProcess.startThree(folder, JavaCommand.HEAP_MEGABYTES, List.of(), arguments);
   }
 
   @Override
@@ -91,8 +75,7 @@ final class SocketServers implements Servers {
   @Override
   public void close() {
     clients.forEach(SocketServers::end);
-    servers.forEach(ServerProcess::askToStop); // all, before the first is waited for
-    servers.forEach(ServerProcess::close);
+    ServerProcess.closeAll(servers);
   }
 
   private static void end(Client client) {

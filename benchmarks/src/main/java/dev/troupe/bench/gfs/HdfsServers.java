@@ -95,11 +95,7 @@ final class HdfsServers implements AutoCloseable {
   }
 
   private void launch(String name, List<String> command) throws IOException {
-    processes.add(
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile())
-            .start());
+    processes.add(Program.logging(command, folder.resolve(name + ".log")).start());
   }
 
   /** The URI of the file system. */

@@ -1,12 +1,10 @@
 package dev.troupe.bench.groups;
 
 import dev.troupe.bench.drive.Folders;
-import dev.troupe.bench.drive.FreePorts;
 import dev.troupe.bench.drive.Link;
 import dev.troupe.bench.drive.ServerProcess;
 import dev.troupe.bench.drive.SocketLink;
 import dev.troupe.bench.launch.Polling;
-import dev.troupe.bench.peer.ReplicaPlace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.Optional;
 /** Three JVMs on loopback with the same groups, and a way to each of them. */
 final class GroupsServers implements AutoCloseable {
 
-  private static final int NODES = 3;
   private static final Duration LEADERS_LIMIT = Duration.ofMinutes(5);
   private static final Duration CALM = Duration.ofSeconds(2);
   private static final int SPREADS = 3; // some groups may change their leader by themselves
@@ -26,29 +23,25 @@ final class GroupsServers implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Groups groups;
-  private final List<ServerProcess> servers = new ArrayList<>();
+  private final List<ServerProcess> servers;
   private final List<NodeLink> links = new ArrayList<>();
 
-  private GroupsServers(Groups groups) {
+  private GroupsServers(Groups groups, List<ServerProcess> servers) {
     this.groups = groups;
+    this.servers = servers;
   }
 
   /** The nodes, on empty folders, without a group yet. */
   static GroupsServers start(Groups groups, Path folder) throws IOException {
     Folders.empty(folder);
-    List<Integer> ports = FreePorts.find(NODES);
     List<String> arguments = List.of("groups-server", "--groups", "" + groups.count());
-    GroupsServers all = new GroupsServers(groups);
+    GroupsServers all =
+        new GroupsServers(
+            groups,
+            ServerProcess.startThree(
+                folder, groups.heapMegabytes(), groups.javaOptions(), arguments));
     try {
-      for (int i = 0; i < NODES; i++) {
-        ReplicaPlace place = new ReplicaPlace(i, ports, folder.resolve(ReplicaPlace.name(i)));
-        all.servers.add(
-            ServerProcess.start(place, groups.heapMegabytes(), groups.javaOptions(), arguments));
-      }
-      for (ServerProcess server : all.servers) {
-        server.awaitReady();
-      }
-      for (int i = 0; i < NODES; i++) {
+      for (int i = 0; i < all.nodes(); i++) {
         all.links.add(new NodeLink(all.link(i)));
       }
       return all;
@@ -64,7 +57,7 @@ final class GroupsServers implements AutoCloseable {
   }
 
   int nodes() {
-    return NODES;
+    return servers.size();
   }
 
   /** The way for questions to a node. */
@@ -158,7 +151,6 @@ final class GroupsServers implements AutoCloseable {
         System.err.println("a connection could not be closed: " + e);
       }
     }
-    servers.forEach(ServerProcess::askToStop); // all, before the first is waited for
-    servers.forEach(ServerProcess::close);
+    ServerProcess.closeAll(servers);
   }
 }

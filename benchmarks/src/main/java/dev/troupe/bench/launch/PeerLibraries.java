@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -51,17 +52,16 @@ public final class PeerLibraries {
     String fetching = "fetching " + pom.getParent().getFileName() + " with Maven";
     progress.accept(fetching);
     Path log = pom.resolveSibling("maven.log");
-    Process maven =
-        new ProcessBuilder(
-                Program.find("mvn", "see https://maven.apache.org").toString(),
-                "-B",
-                "-f",
-                pom.toString(),
-                "dependency:build-classpath",
-                "-Dmdep.outputFile=" + list)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+    String mvn = Program.find("mvn", "see https://maven.apache.org").toString();
+    List<String> command =
+        List.of(
+            mvn,
+            "-B",
+            "-f",
+            pom.toString(),
+            "dependency:build-classpath",
+            "-Dmdep.outputFile=" + list);
+    Process maven = Program.logging(command, log).start();
     long began = System.nanoTime();
     try {
       while (!maven.waitFor(PROGRESS_INTERVAL.toSeconds(), TimeUnit.SECONDS)) {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Programs of this machine, run to their end. */
@@ -68,6 +70,30 @@ public final class Program {
       Files.delete(out);
       Files.delete(err);
     }
+  }
+
+  /** Prepares one that writes all it says to a file. */
+  public static ProcessBuilder logging(List<String> command, Path log) {
+    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+  }
+
+  /** Waits for the end of one that was asked to end, and makes it end where it does not. */
+  public static void awaitEnd(Process process, Duration limit) {
+    try {
+      if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+        process.destroyForcibly().waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Ends one after a time, unless the result is cancelled before. */
+  public static Future<?> endAfter(Duration limit, Runnable ending) {
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    var unused = due.completeOnTimeout(null, limit.toSeconds(), TimeUnit.SECONDS).thenRun(ending);
+    return due;
   }
 
   /** What it ended with, or -1 if it had to be killed. */

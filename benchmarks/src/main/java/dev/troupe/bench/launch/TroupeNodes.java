@@ -1,7 +1,6 @@
 package dev.troupe.bench.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.app.status.ClusterFile;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.bench.drive.Folders;
@@ -15,21 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Node JVMs, three by default, which our own command line starts, finds and ends. */
-public final class TroupeNodes implements Nodes {
+public final class TroupeNodes extends Nodes {
 
   /** The first one listens 10 ports after the base, the others 10 ports after each other. */
   private static final int PORTS_OF_NODE = 10;
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
-
   /** It may have to be built before it says anything. */
   private static final Duration BUILD_LIMIT = Duration.ofMinutes(15);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final Path launcher;
-  private final Path folder;
-  private final String settings;
   private volatile boolean started;
   private List<ProcessHandle> processes = List.of();
 
@@ -37,20 +29,13 @@ public final class TroupeNodes implements Nodes {
    * @param settings for all nodes, as {@code troupe.conf} has them; none if empty
    */
   public TroupeNodes(Path launcher, Path folder, String settings) {
-    this.launcher = launcher;
-    this.folder = folder;
-    this.settings = settings;
+    super(launcher, folder, settings);
   }
 
   /** Which release the nodes are of; built before this returns, if it was not. */
   public static String version(Path launcher) throws IOException, InterruptedException {
     Program.Said said = Program.run(List.of(launcher.toString(), "--version"), BUILD_LIMIT);
     return said.out().strip().replaceFirst("^troupe ", "");
-  }
-
-  @Override
-  public Path folder() {
-    return folder;
   }
 
   @Override
@@ -115,24 +100,14 @@ public final class TroupeNodes implements Nodes {
     return JSON.readTree(troupe("status", "--json"));
   }
 
-  @Override
-  public JsonNode anyStatus() throws IOException, InterruptedException {
-    List<String> words = List.of(launcher.toString(), "status", "--json", "--data", "" + folder);
-    return JSON.readTree(Program.run(words, LIMIT, DEGRADED).out());
-  }
-
   private String troupe(String command, String... options)
       throws IOException, InterruptedException {
     return troupe(LIMIT, command, options);
   }
 
   @Override
-  public String troupe(Duration limit, String command, String... options)
-      throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>(List.of(launcher.toString(), command));
-    words.addAll(List.of("--data", folder.toString()));
-    words.addAll(List.of(options));
-    return Program.run(words, limit).out();
+  protected List<String> where() {
+    return List.of("--data", folder.toString());
   }
 
   /** Whether this node of a status leads the store. */

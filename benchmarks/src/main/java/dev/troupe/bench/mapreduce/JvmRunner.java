@@ -2,6 +2,7 @@ package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -9,8 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 
 /**
  * Runs jobs on local files in another JVM. That JVM prints {@code ready} when it has started, and
@@ -77,11 +77,7 @@ final class JvmRunner implements JobRunner {
   }
 
   private void awaitReady() throws IOException {
-    CompletableFuture<Void> limit = new CompletableFuture<>();
-    var unused =
-        limit
-            .completeOnTimeout(null, LIMIT.toSeconds(), TimeUnit.SECONDS)
-            .thenRun(process::destroyForcibly);
+    Future<?> limit = Program.endAfter(LIMIT, process::destroyForcibly);
     try {
       String last = "";
       for (String line = answers.readLine(); line != null; line = answers.readLine()) {

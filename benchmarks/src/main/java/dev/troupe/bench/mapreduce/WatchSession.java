@@ -1,13 +1,13 @@
 package dev.troupe.bench.mapreduce;
 
+import dev.troupe.bench.launch.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 
 /** One command of {@code mr run --watch}, which runs its source file at the start and at a save. */
 final class WatchSession {
@@ -27,11 +27,7 @@ final class WatchSession {
   }
 
   void awaitRun() throws IOException {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    var unused =
-        ended
-            .orTimeout(JobRunner.LIMIT.toSeconds(), TimeUnit.SECONDS)
-            .whenComplete((done, late) -> endIf(late != null));
+    Future<?> limit = Program.endAfter(JobRunner.LIMIT, process::destroy);
     try {
       StringBuilder lines = new StringBuilder();
       for (String line = said.readLine(); line != null; line = said.readLine()) {
@@ -44,13 +40,7 @@ final class WatchSession {
       }
       throw new IOException("the session's run has not succeeded:" + lines);
     } finally {
-      ended.complete(null);
-    }
-  }
-
-  private void endIf(boolean late) {
-    if (late) {
-      process.destroy();
+      limit.cancel(false);
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.troupe.bench.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.app.login.AdminFile;
 import dev.troupe.app.status.KnownCluster;
 import dev.troupe.bench.drive.Folders;
@@ -19,8 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /** The nodes of {@code troupe init}, each on a machine; this process is the administrator's. */
-public final class InitCluster implements Nodes {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+public final class InitCluster extends Nodes {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** The nodes share processors as those of {@code up} do, but not their files. */
@@ -30,18 +27,13 @@ public final class InitCluster implements Nodes {
       troupe.mapreduce.shuffle.local-reads = off
       """;
 
-  private final Path launcher;
-  private final Path folder;
-  private final String settings;
   private final Duration roundTrip;
   private final List<Process> running = new CopyOnWriteArrayList<>();
   private volatile Machines machines;
 
   /** The settings are added to each node's file. */
   public InitCluster(Path launcher, Path folder, String settings, Duration roundTrip) {
-    this.launcher = launcher;
-    this.folder = folder;
-    this.settings = settings;
+    super(launcher, folder, settings);
     this.roundTrip = roundTrip;
   }
 
@@ -64,9 +56,8 @@ public final class InitCluster implements Nodes {
     int slots = Math.max(1, Runtime.getRuntime().availableProcessors() / nodes);
     Files.writeString(file, AS_APART.formatted(slots) + settings, StandardOpenOption.APPEND);
     ProcessBuilder node =
-        new ProcessBuilder(Machines.on(number, launcher.toString(), "node", "--config=" + file))
-            .redirectErrorStream(true)
-            .redirectOutput(output(number).toFile());
+        Program.logging(
+            Machines.on(number, launcher.toString(), "node", "--config=" + file), output(number));
     node.environment().put("TROUPE_NODES_ON_MACHINE", Integer.toString(nodes));
     running.add(node.start());
   }
@@ -100,29 +91,14 @@ public final class InitCluster implements Nodes {
   }
 
   @Override
-  public Path folder() {
-    return folder;
-  }
-
-  @Override
   public KnownCluster cluster() throws IOException {
     return AdminFile.cluster(AdminFile.in(admin()))
         .orElseThrow(() -> new IOException(admin() + " is not an administrator's folder"));
   }
 
   @Override
-  public String troupe(Duration limit, String command, String... options)
-      throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>(List.of(launcher.toString(), command));
-    words.add("--config=" + admin());
-    words.addAll(List.of(options));
-    return Program.run(words, limit).out();
-  }
-
-  @Override
-  public JsonNode anyStatus() throws IOException, InterruptedException {
-    List<String> words = List.of(launcher.toString(), "status", "--json", "--config=" + admin());
-    return new ObjectMapper().readTree(Program.run(words, LIMIT, DEGRADED).out());
+  protected List<String> where() {
+    return List.of("--config=" + admin());
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dev.troupe.bench.node;
 
 import dev.troupe.bench.drive.JavaCommand;
+import dev.troupe.bench.launch.Program;
 import dev.troupe.bench.peer.ReplicaPlace;
 import dev.troupe.net.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -66,9 +66,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void hear() {
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         hear(Said.of(line));
       }
@@ -153,14 +151,7 @@ public final class NodeProcess implements AutoCloseable {
   /** Waits for its end, and makes it end where it does not. */
   @Override
   public void close() {
-    try {
-      askToStop();
-      if (!process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        kill();
-      }
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    askToStop();
+    Program.awaitEnd(process, STOP_LIMIT);
   }
 }

@@ -4,13 +4,13 @@ import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.PortRow;
+import dev.troupe.bench.launch.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** One redis-server, the child of this process. */
 final class RedisServers implements StoreServers {
@@ -40,11 +40,7 @@ final class RedisServers implements StoreServers {
     Folders.empty(folder);
     port = PortRow.free(2);
     Path log = folder.resolve("log");
-    process =
-        new ProcessBuilder(command())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+    process = Program.logging(command(), log).start();
     new Polling(START_LIMIT, PAUSE)
         .until("redis-server does not serve; see " + log, processes(), this::ping);
   }
@@ -92,17 +88,9 @@ final class RedisServers implements StoreServers {
   @Override
   public void close() {
     Process running = process;
-    if (running == null) {
-      return;
-    }
-    running.destroy();
-    try {
-      if (!running.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        running.destroyForcibly();
-      }
-    } catch (InterruptedException e) {
-      running.destroyForcibly();
-      Thread.currentThread().interrupt();
+    if (running != null) {
+      running.destroy();
+      Program.awaitEnd(running, STOP_LIMIT);
     }
   }
 }

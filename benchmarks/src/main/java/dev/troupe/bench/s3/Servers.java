@@ -51,10 +51,7 @@ public final class Servers implements AutoCloseable {
       throws IOException {
     Path own = Files.createDirectories(folder.resolve(name));
     ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(own.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile());
+        Program.logging(command, folder.resolve(name + ".log")).directory(own.toFile());
     builder.environment().keySet().retainAll(List.of("PATH"));
     builder
         .environment()

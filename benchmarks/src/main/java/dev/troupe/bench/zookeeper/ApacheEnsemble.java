@@ -79,7 +79,6 @@ final class ApacheEnsemble implements Ensemble {
 
   @Override
   public void close() {
-    servers.values().forEach(ServerProcess::askToStop);
-    servers.values().forEach(ServerProcess::close);
+    ServerProcess.closeAll(servers.values());
   }
 }
