@@ -48,7 +48,8 @@ final class DirectLink implements Link {
     if (kind != Frames.WRITE && kind != Frames.READ) {
       throw new IllegalArgumentException("no request: " + kind);
     }
-    batch.add(new Asked(number, kind == Frames.WRITE, payload.clone())); // the caller uses it again
+    byte[] own = payload.clone(); // the caller uses it again
+    batch.add(new Asked(this, number, kind == Frames.WRITE, own));
   }
 
   @Override
@@ -105,28 +106,8 @@ final class DirectLink implements Link {
   @Override
   public void close() {}
 
-  private final class Asked implements Request {
-
-    private final long number;
-    private final boolean write;
-    private final byte[] payload;
-
-    Asked(long number, boolean write, byte[] payload) {
-      this.number = number;
-      this.write = write;
-      this.payload = payload;
-    }
-
-    @Override
-    public boolean write() {
-      return write;
-    }
-
-    @Override
-    public byte[] payload() {
-      return payload;
-    }
-
+  private record Asked(DirectLink link, long number, boolean write, byte[] payload)
+      implements Request {
     @Override
     public void reply(byte[] answer) {
       add(new Reply(Frames.OK, number, answer));
@@ -138,8 +119,8 @@ final class DirectLink implements Link {
     }
 
     private void add(Reply reply) {
-      if (!replies.offer(reply)) {
-        tooMany = true;
+      if (!link.replies.offer(reply)) {
+        link.tooMany = true;
       }
     }
   }

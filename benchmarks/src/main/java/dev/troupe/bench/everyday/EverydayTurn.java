@@ -5,6 +5,7 @@ import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.process.PidFile;
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Action;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Nodes;
 import dev.troupe.bench.launch.PortRow;
@@ -38,10 +39,6 @@ public final class EverydayTurn {
    * @param calls how long each work at a port lasts
    */
   public record Plan(Duration rest, Duration idle, int files, int kills, Duration calls) {}
-
-  private interface Step {
-    void run() throws IOException, InterruptedException;
-  }
 
   private static final Duration LIMIT = Duration.ofMinutes(30);
   private static final int PORTS = 40;
@@ -195,7 +192,8 @@ public final class EverydayTurn {
     }
   }
 
-  private void measure(Work work, long amount, Step step) throws IOException, InterruptedException {
+  private void measure(Work work, long amount, Action step)
+      throws IOException, InterruptedException {
     Duration before = used();
     Stint timed = new StopWatch(List.of()).time((double) amount, none -> step.run());
     results.accept(

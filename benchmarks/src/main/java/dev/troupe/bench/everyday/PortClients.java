@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import javax.net.SocketFactory;
 import org.apache.sshd.sftp.client.fs.SftpFileSystem;
 import org.apache.zookeeper.CreateMode;
@@ -57,33 +56,6 @@ record PortClients(Place node, Optional<Login> login) {
 
   private static final String SELECT = "SELECT v FROM kept";
 
-  private interface Writing {
-    void accept(byte[] value) throws Exception;
-  }
-
-  private record Calls(Writing writing, Callable<byte[]> reading, AutoCloseable closing)
-      implements Client {
-
-    @Override
-    public void write(byte[] value) throws Exception {
-      writing.accept(value);
-    }
-
-    @Override
-    public byte[] read() throws Exception {
-      return reading.call();
-    }
-
-    @Override
-    public void close() throws IOException {
-      try {
-        closing.close();
-      } catch (Exception e) {
-        throw new IOException(e);
-      }
-    }
-  }
-
   private String address(String port) {
     return node.host() + ":" + node.port(port);
   }
@@ -96,7 +68,7 @@ record PortClients(Place node, Optional<Login> login) {
         it -> config.ssl(true).sslSocketFactory(it.tls().getSocketFactory()).password(it.secret()));
     Jedis jedis = new Jedis(HostAndPort.from(address("redis")), config.build());
     byte[] key = {'k'};
-    return new Calls(value -> jedis.set(key, value), () -> jedis.get(key), jedis);
+    return new Client(value -> jedis.set(key, value), () -> jedis.get(key), jedis);
   }
 
   Client zooKeeper() throws IOException, InterruptedException {
@@ -116,7 +88,7 @@ record PortClients(Place node, Optional<Login> login) {
       client.close();
       throw new IOException(e);
     }
-    return new Calls(
+    return new Client(
         value -> client.setData("/k", value, -1), () -> client.getData("/k", false, null), client);
   }
 
@@ -132,7 +104,7 @@ record PortClients(Place node, Optional<Login> login) {
     if (login.isPresent()) {
       set(socket, in, bytes(login.get().user() + " " + login.get().secret()));
     }
-    return new Calls(
+    return new Client(
         value -> set(socket, in, value),
         () -> {
           socket.getOutputStream().write(bytes("get k\r\n"));
@@ -184,7 +156,7 @@ record PortClients(Place node, Optional<Login> login) {
       }
       PreparedStatement write = sql.prepareStatement(UPDATE);
       PreparedStatement read = sql.prepareStatement(SELECT);
-      return new Calls(
+      return new Client(
           value -> {
             write.setBytes(1, value);
             write.executeUpdate();
@@ -202,7 +174,7 @@ record PortClients(Place node, Optional<Login> login) {
 
   Client hrana() {
     HttpClient http = http();
-    return new Calls(
+    return new Client(
         value ->
             hrana(
                 http,
@@ -230,7 +202,7 @@ record PortClients(Place node, Optional<Login> login) {
   Client webHdfs() {
     HttpClient http = http();
     String file = "/webhdfs/v1/k?data=true&op=";
-    return new Calls(
+    return new Client(
         value ->
             send(
                 http,
@@ -273,7 +245,7 @@ record PortClients(Place node, Optional<Login> login) {
                 login.map(Login::user).orElse("bench"),
                 login.map(Login::secret).orElse("none"))
             .resolve("k");
-    return new Calls(
+    return new Client(
         value -> Sftp.sync((SftpFileSystem) file.getFileSystem(), Files.write(file, value)),
         () -> Files.readAllBytes(file),
         sftp);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.HdrHistogram.Histogram;
 
@@ -30,14 +29,8 @@ final class HdfsFiles implements MeasuredFiles {
   @Override
   public void write(int client, String name, Content content) throws IOException {
     try (OutputStream file = clients.get(client).create(name)) {
-      for (int i = 0; i < content.parts(Content.BLOCK); i++) {
-        write(file, content.part(i, Content.BLOCK));
-      }
+      content.writeTo(file);
     }
-  }
-
-  private static void write(OutputStream file, Content.Part part) throws IOException {
-    file.write(part.array(), part.offset(), part.length());
   }
 
   @Override
@@ -104,23 +97,15 @@ final class HdfsFiles implements MeasuredFiles {
   @Override
   public void each(FileWork work, SmallFiles files, Histogram latencies)
       throws IOException, InterruptedException {
-    AtomicInteger next = new AtomicInteger();
-    Threads.run(
-        TOGETHER,
-        thread -> {
-          for (int i = next.getAndIncrement(); i < files.count(); i = next.getAndIncrement()) {
-            long begin = System.nanoTime();
-            one(work, files, i);
-            latencies.recordValue((System.nanoTime() - begin) / NANOS_IN_MICRO);
-          }
-        });
+    Threads.share(TOGETHER, files.count(), latencies, i -> one(work, files, i));
   }
 
   private void one(FileWork work, SmallFiles files, int number) throws IOException {
     switch (work) {
       case CREATE -> {
         try (OutputStream file = first.create(files.name(number))) {
-          write(file, SmallFiles.content(number));
+          Content.Part part = SmallFiles.content(number);
+          file.write(part.array(), part.offset(), part.length());
         }
       }
       case FETCH -> {

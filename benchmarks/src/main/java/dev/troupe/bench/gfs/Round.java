@@ -15,18 +15,13 @@ import org.HdrHistogram.Histogram;
  * Each work of a plan, done once by one system. A work that the plan lacks is done too if a later
  * one needs its files.
  */
-record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measurer measurer) {
+record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Rounds.Measurer measurer) {
 
   private static final double MEGABYTE = 1e6;
   private static final int NANOS_IN_MICRO = 1_000;
 
   /** Random reads of each client between two looks at the clock. */
   private static final int READS = 32;
-
-  /** Has a work done, and takes its figures. */
-  interface Measurer {
-    void measure(Work work, StopWatch.Counting counting) throws IOException, InterruptedException;
-  }
 
   /** The names of its files begin with the prefix. */
   void run(String prefix) throws IOException, InterruptedException {

@@ -7,7 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
 
 /** Does several things that block at the same time. */
 public final class Threads {
@@ -36,6 +39,21 @@ public final class Threads {
         throw new IOException("a request has failed: " + failed.getCause(), failed);
       }
     }
+  }
+
+  /** Lets so many threads share the requests with each number below the count, and times each. */
+  public static void share(int threads, int count, Histogram latencies, Task request)
+      throws IOException, InterruptedException {
+    AtomicInteger next = new AtomicInteger();
+    run(
+        threads,
+        thread -> {
+          for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
+            long begin = System.nanoTime();
+            request.run(i);
+            latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin));
+          }
+        });
   }
 
   private static Callable<Void> call(Task task, int number) {

@@ -11,15 +11,19 @@ import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftNotice;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -37,14 +41,14 @@ public final class GroupsNode implements Replica {
   private final ActorSystem<Void> system;
   private final ReplicaPlace place;
   private final int groups;
-  private final LedGroups led;
+  private final Set<Integer> led = ConcurrentHashMap.newKeySet();
   private volatile List<GroupClient> clients = List.of();
 
   private GroupsNode(ActorSystem<Void> system, ReplicaPlace place, int groups) {
     this.system = system;
     this.place = place;
     this.groups = groups;
-    this.led = LedGroups.watch(system, place.name());
+    TroupeSystem.listen(system, "bench-led-groups", RaftNotice.RoleTaken.class, this::heard);
   }
 
   /** The node, whose members are not started yet. */
@@ -52,9 +56,25 @@ public final class GroupsNode implements Replica {
     return new GroupsNode(TroupeSystem.start(place), place, groups);
   }
 
+  private void heard(RaftNotice.RoleTaken taken) {
+    int group = Groups.index(taken.group());
+    if (taken.leader().filter(place.name()::equals).isPresent()) {
+      led.add(group);
+    } else {
+      led.remove(group);
+    }
+  }
+
+  /** The groups that are led here at this moment. */
+  private BitSet ledNow() {
+    BitSet bits = new BitSet();
+    led.forEach(bits::set);
+    return bits;
+  }
+
   @Override
   public boolean leads() {
-    return !led.now().isEmpty();
+    return !ledNow().isEmpty();
   }
 
   @Override
@@ -81,7 +101,7 @@ public final class GroupsNode implements Replica {
         startMembers();
         request.reply(new byte[0]);
       }
-      case LED -> request.reply(led.now().toByteArray());
+      case LED -> request.reply(ledNow().toByteArray());
       case SPREAD -> spread().whenComplete((done, failed) -> request.reply(new byte[0]));
       case COLLECT -> request.reply(ByteBuffer.allocate(Long.BYTES).putLong(collect()).array());
     }
@@ -104,7 +124,7 @@ public final class GroupsNode implements Replica {
   private CompletableFuture<Void> spread() {
     Raft raft = Raft.get(system);
     return CompletableFuture.allOf(
-        led.now().stream()
+        ledNow().stream()
             .filter(group -> !leaderOf(group).equals(place.name()))
             .mapToObj(
                 group ->

@@ -7,10 +7,6 @@ import java.util.Optional;
 
 /** Asks servers that start or settle, again and again, for at most so long. */
 public record Polling(Duration limit, Duration pause) {
-  /** Fails for as long as the servers are not as wanted, and says how they are. */
-  public interface Attempt {
-    void run() throws IOException, InterruptedException;
-  }
 
   /** Gives what is waited for, once it is there. */
   public interface Probe<T> {
@@ -44,9 +40,10 @@ public record Polling(Duration limit, Duration pause) {
    * Returns when an attempt has passed.
    *
    * @param servers it gives up as soon as one of them has ended
+   * @param attempt fails for as long as the servers are not as wanted, and says how they are
    * @throws IOException with {@code otherwise} and the last failure
    */
-  public void until(String otherwise, List<ProcessHandle> servers, Attempt attempt)
+  public void until(String otherwise, List<ProcessHandle> servers, Action attempt)
       throws IOException, InterruptedException {
     for (long end = System.nanoTime() + limit.toNanos(); ; Thread.sleep(pause.toMillis())) {
       try {

@@ -1,5 +1,6 @@
 package dev.troupe.bench.mapreduce;
 
+import dev.troupe.bench.launch.Action;
 import dev.troupe.bench.launch.ProcessorTime;
 import dev.troupe.bench.work.Stint;
 import java.io.IOException;
@@ -49,12 +50,7 @@ final class Stopwatch {
     }
   }
 
-  /** What is timed. */
-  interface Job {
-    void run() throws IOException, InterruptedException;
-  }
-
-  Stint time(double megabytes, Job job) throws IOException, InterruptedException {
+  Stint time(double megabytes, Action job) throws IOException, InterruptedException {
     Duration before = all.used();
     Duration residentBefore = resident.used();
     long begin = System.nanoTime();

@@ -6,15 +6,7 @@ import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 
 /** A member of a jgroups-raft group. */
-final class JGroupsReplica implements Replica {
-
-  private final JChannel channel;
-  private final RaftHandle handle;
-
-  JGroupsReplica(JChannel channel, RaftHandle handle) {
-    this.channel = channel;
-    this.handle = handle;
-  }
+record JGroupsReplica(JChannel channel, RaftHandle handle) implements Replica {
 
   @Override
   public boolean leads() {

@@ -36,6 +36,6 @@ record TroupePeer(Transport transport) implements Peer {
   @Override
   public Replica start(ReplicaPlace place) {
     GroupSpec spec = TroupeReplica.spec(place, TallyMachine::new).withQuickMachine();
-    return TroupeReplica.start(TroupeSystem.start(place, transport, ""), spec, notice -> {});
+    return new TroupeReplica(TroupeSystem.start(place, transport, ""), spec, notice -> {});
   }
 }

@@ -21,12 +21,21 @@ public final class TroupeReplica implements Replica {
 
   private final ActorSystem<?> system;
   private final GroupClient group;
-  private final LeaderWatch watch;
+  private volatile boolean leads;
 
-  private TroupeReplica(ActorSystem<?> system, GroupClient group, LeaderWatch watch) {
+  TroupeReplica(ActorSystem<?> system, GroupSpec spec, Consumer<RaftNotice> notices) {
     this.system = system;
-    this.group = group;
-    this.watch = watch;
+    TroupeSystem.listen(
+        system,
+        "bench-leader-watch",
+        RaftNotice.class,
+        notice -> {
+          if (notice instanceof RaftNotice.RoleTaken taken) {
+            leads = taken.leader().filter(spec.self()::equals).isPresent();
+          }
+          notices.accept(notice);
+        });
+    this.group = Raft.get(system).start(spec);
   }
 
   /**
@@ -47,13 +56,7 @@ public final class TroupeReplica implements Replica {
    */
   public static TroupeReplica start(
       ReplicaPlace place, GroupSpec spec, Consumer<RaftNotice> notices) {
-    return start(TroupeSystem.start(place), spec, notices);
-  }
-
-  static TroupeReplica start(
-      ActorSystem<Void> system, GroupSpec spec, Consumer<RaftNotice> notices) {
-    LeaderWatch watch = LeaderWatch.start(system, spec.self(), notices);
-    return new TroupeReplica(system, Raft.get(system).start(spec), watch);
+    return new TroupeReplica(TroupeSystem.start(place), spec, notices);
   }
 
   GroupClient group() {
@@ -62,7 +65,7 @@ public final class TroupeReplica implements Replica {
 
   @Override
   public boolean leads() {
-    return watch.leads();
+    return leads;
   }
 
   @Override

@@ -6,9 +6,15 @@ import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.result.Transport;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.net.tls.MutualTls;
+import dev.troupe.raft.RaftNotice;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The actor system of a node of ours, into which groups are put. */
@@ -35,6 +41,23 @@ public final class TroupeSystem {
         ActorSystem.create(Behaviors.empty(), NAME, ConfigFactory.load(config));
     TroupeJournal.get(system);
     return system;
+  }
+
+  /**
+   * Listens to what a node tells from now on; to be called before its members are started.
+   *
+   * @param listener gets the notices in their order; must not block
+   */
+  public static <N extends RaftNotice> void listen(
+      ActorSystem<?> system, String name, Class<N> kind, Consumer<N> listener) {
+    Behavior<N> listening =
+        Behaviors.receiveMessage(
+            notice -> {
+              listener.accept(notice);
+              return Behaviors.same();
+            });
+    ActorRef<N> actor = system.systemActorOf(listening, name, Props.empty());
+    system.eventStream().tell(new EventStream.Subscribe<>(kind, actor));
   }
 
   /** The members of a group that is on all nodes, by their names. */

@@ -36,7 +36,7 @@ final class TypedPeer implements Peer {
   public Replica start(ReplicaPlace place) {
     ActorSystem<Void> system = TroupeSystem.start(place, transport(), TypedTally.SETTINGS);
     GroupSpec spec = TroupeReplica.spec(place, TypedTally.BEHAVIOR.stateMachine(system));
-    TroupeReplica member = TroupeReplica.start(system, spec, notice -> {});
+    TroupeReplica member = new TroupeReplica(system, spec, notice -> {});
     return new TypedReplica(member, TypedTally.BEHAVIOR.connect(system, member.group()));
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.bench.profile;
 
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Action;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
@@ -71,11 +72,7 @@ public final class AsyncProfiler implements Profiler {
         .toList();
   }
 
-  private interface Call {
-    void run() throws IOException, InterruptedException;
-  }
-
-  private static void unlessEnded(ProcessHandle jvm, Call call)
+  private static void unlessEnded(ProcessHandle jvm, Action call)
       throws IOException, InterruptedException {
     try {
       if (jvm.isAlive()) {

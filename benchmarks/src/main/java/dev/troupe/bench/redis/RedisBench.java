@@ -14,22 +14,12 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 
-/** Carries out a plan. */
-public final class RedisBench {
-
-  private final RedisPlan plan;
-  private final Tool tool;
-  private final Consumer<String> progress;
-  private final Samples samples = new Samples();
-
-  /**
-   * @param progress is told what has been done, line by line
-   */
-  public RedisBench(RedisPlan plan, Tool tool, Consumer<String> progress) {
-    this.plan = plan;
-    this.tool = tool;
-    this.progress = progress;
-  }
+/**
+ * Carries out a plan.
+ *
+ * @param progress is told what has been done, line by line
+ */
+public record RedisBench(RedisPlan plan, Tool tool, Consumer<String> progress) {
 
   /**
    * Measures all; once.
@@ -38,11 +28,18 @@ public final class RedisBench {
    * @throws IllegalStateException if keys are missing after a turn, or there are too many
    */
   public Samples run() throws IOException, InterruptedException {
-    Turns.take(plan.runs(), plan.stores(), plan.folder(), progress, this::turn);
+    Samples samples = new Samples();
+    Turns.take(
+        plan.runs(),
+        plan.stores(),
+        plan.folder(),
+        progress,
+        (run, store, folder) -> turn(run, store, folder, samples));
     return samples;
   }
 
-  private void turn(int run, Store store, Path folder) throws IOException, InterruptedException {
+  private void turn(int run, Store store, Path folder, Samples samples)
+      throws IOException, InterruptedException {
     boolean tls = store.transport().tls();
     Certificate certificate = Certificate.of(folder);
     if (tls) {

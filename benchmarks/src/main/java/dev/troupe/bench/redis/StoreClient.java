@@ -125,12 +125,9 @@ final class StoreClient implements Closeable {
   void ping() throws IOException {
     put(List.of("PING"));
     out.flush();
-    expect("+PONG", reply());
-  }
-
-  private static void expect(String wanted, String reply) throws IOException {
-    if (!reply.equals(wanted)) {
-      throw new IOException("not " + wanted + ": " + reply);
+    String reply = reply();
+    if (!reply.equals("+PONG")) {
+      throw new IOException("not +PONG: " + reply);
     }
   }
 

@@ -2,25 +2,20 @@ package dev.troupe.bench.s3;
 
 import dev.troupe.bench.gfs.Content;
 import dev.troupe.bench.gfs.GfsPlan;
+import dev.troupe.bench.gfs.Rounds;
 import dev.troupe.bench.gfs.Threads;
 import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** Does each work once, with keys under a prefix, and checks all that it reads. */
-record S3Round(S3Client client, GfsPlan.Amounts amounts, String prefix, Measurer measurer) {
+record S3Round(S3Client client, GfsPlan.Amounts amounts, String prefix, Rounds.Measurer measurer) {
   private static final double MEGABYTE = 1e6;
   private static final int SMALL_BYTES = 16_000;
   private static final int TOGETHER = 64;
-
-  interface Measurer {
-    void measure(Work work, StopWatch.Counting counting) throws IOException, InterruptedException;
-  }
 
   void run(List<Integer> clients) throws IOException, InterruptedException {
     for (int count : clients) {
@@ -71,18 +66,7 @@ record S3Round(S3Client client, GfsPlan.Amounts amounts, String prefix, Measurer
   }
 
   private StopWatch.Doing each(Threads.Task request) {
-    return latencies -> {
-      AtomicInteger next = new AtomicInteger();
-      Threads.run(
-          TOGETHER,
-          thread -> {
-            for (int i = next.getAndIncrement(); i < amounts.files(); i = next.getAndIncrement()) {
-              long begin = System.nanoTime();
-              request.run(i);
-              latencies.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin));
-            }
-          });
-    };
+    return latencies -> Threads.share(TOGETHER, amounts.files(), latencies, request);
   }
 
   private void measure(Work work, double amount, Duration min, StopWatch.Doing doing)

@@ -1,6 +1,7 @@
 package dev.troupe.bench.s3;
 
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Action;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Polling;
 import dev.troupe.bench.launch.Program;
@@ -63,7 +64,7 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Repeats a request while the servers start. */
-  void await(Polling.Attempt attempt) throws IOException, InterruptedException {
+  void await(Action attempt) throws IOException, InterruptedException {
     new Polling(START_LIMIT, PAUSE).until("the servers do not start", processes, attempt);
   }
 

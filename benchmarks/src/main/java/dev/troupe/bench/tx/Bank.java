@@ -11,7 +11,7 @@ interface Bank {
     /** Moves 1 from an account of the first side to one of the second. */
     void transfer(int from, int to) throws Exception;
 
-    void close() throws Exception;
+    default void close() throws Exception {}
   }
 
   Teller teller(int number) throws Exception;
@@ -19,5 +19,8 @@ interface Bank {
   /** Of the side 0 or 1. */
   long total(int side) throws Exception;
 
-  List<ProcessHandle> processes();
+  /** Beside this JVM. */
+  default List<ProcessHandle> processes() {
+    return List.of();
+  }
 }

@@ -39,9 +39,7 @@ record EntityBank(List<Member> members) implements Bank {
   public Teller teller(int number) {
     Member member = members.get(number % members.size());
     Entities<Long, Long> accounts = member.accounts();
-    return new Teller() {
-      @Override
-      public void transfer(int from, int to) {
+    return (from, to) ->
         member
             .client()
             .run(
@@ -51,11 +49,6 @@ record EntityBank(List<Member> members) implements Bank {
                         .thenCompose(left -> accounts.change(tx, id(1, to), 1L)))
             .toCompletableFuture()
             .join();
-      }
-
-      @Override
-      public void close() {}
-    };
   }
 
   @Override
@@ -78,10 +71,5 @@ record EntityBank(List<Member> members) implements Bank {
                     .reduce(completedFuture(0L), (sum, more) -> sum.thenCombine(more, Long::sum)))
         .toCompletableFuture()
         .join();
-  }
-
-  @Override
-  public List<ProcessHandle> processes() {
-    return List.of();
   }
 }

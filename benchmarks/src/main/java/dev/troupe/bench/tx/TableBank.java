@@ -34,18 +34,11 @@ record TableBank(List<Transactions> clients, List<Site> sides) implements Bank {
   @Override
   public Teller teller(int number) {
     Transactions client = clients.get(number % clients.size());
-    return new Teller() {
-      @Override
-      public void transfer(int from, int to) {
+    return (from, to) ->
         client
             .run(tx -> add(tx, 0, from, -1).thenCompose(done -> add(tx, 1, to, 1)))
             .toCompletableFuture()
             .join();
-      }
-
-      @Override
-      public void close() {}
-    };
   }
 
   private CompletionStage<Void> add(Transaction tx, int side, int account, long amount) {
@@ -74,10 +67,5 @@ record TableBank(List<Transactions> clients, List<Site> sides) implements Bank {
         .stream()
         .mapToLong(TableBank::balance)
         .sum();
-  }
-
-  @Override
-  public List<ProcessHandle> processes() {
-    return List.of();
   }
 }

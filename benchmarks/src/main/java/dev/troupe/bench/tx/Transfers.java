@@ -29,19 +29,13 @@ record Transfers(int clients, int accounts, Duration time) {
         tellers.add(bank.teller(tellers.size()));
       }
       Stint timed =
-          new StopWatch(bank.processes()).time(0, latencies -> work(tellers, made, latencies));
+          new StopWatch(bank.processes()).time(latencies -> work(tellers, made, latencies));
       long moved = before + made.sum();
       if (bank.total(0) != -moved || bank.total(1) != moved) {
         throw new IllegalStateException(
             moved + " transfers have left " + bank.total(0) + " and " + bank.total(1));
       }
-      return new Stint(
-          made.sum(),
-          timed.time(),
-          timed.processor(),
-          timed.p50Millis(),
-          timed.p99Millis(),
-          timed.counts());
+      return timed;
     } finally {
       for (Bank.Teller teller : tellers) {
         teller.close();
@@ -49,7 +43,7 @@ record Transfers(int clients, int accounts, Duration time) {
     }
   }
 
-  private void work(List<Bank.Teller> tellers, LongAdder made, Histogram latencies)
+  private long work(List<Bank.Teller> tellers, LongAdder made, Histogram latencies)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + time.toNanos();
     ExecutorService threads = Executors.newFixedThreadPool(clients);
@@ -60,6 +54,7 @@ record Transfers(int clients, int accounts, Duration time) {
               .toList()) {
         made.add(one.get(time.plusMinutes(1).toSeconds(), TimeUnit.SECONDS));
       }
+      return made.sum();
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("a transfer has failed: " + e, e);
     } finally {

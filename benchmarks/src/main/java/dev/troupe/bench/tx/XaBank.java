@@ -61,18 +61,11 @@ final class XaBank implements Bank {
 
   @Override
   public Teller teller(int number) {
-    return new Teller() {
-      @Override
-      public void transfer(int from, int to) {
+    return (from, to) ->
         transactions
             .run(tx -> change(tx, 0, from, -1).thenCompose(done -> change(tx, 1, to, 1)))
             .toCompletableFuture()
             .join();
-      }
-
-      @Override
-      public void close() {}
-    };
   }
 
   private CompletionStage<Integer> change(Transaction tx, int side, int account, long amount) {
