@@ -11,6 +11,7 @@ import dev.troupe.bench.result.Machine;
 import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Samples;
 import dev.troupe.bench.result.Table;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,13 +79,14 @@ final class RaftCommand extends ReportingCommand {
   @Override
   public Integer call() throws Exception {
     Plan plan = plan();
+    PrintWriter out = spec.commandLine().getOut(); // while System.out is still the table's
     if (layout == Layout.IN_PROCESS) {
       System.setOut(System.err); // what the systems' libraries print is not for the table
     }
     Machine machine = reporting.machine();
     reporting.introduce(plan.peers());
     Samples samples = new RaftBench(plan, reporting::progress).run();
-    reporting.print(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
+    out.println(new Table(samples, plan.peers(), "outstanding").of(plan.loads()));
     Instant now = Reporting.now();
     Path file = reporting.file(NAME, now, "json");
     new Report(NAME, machine, plan.figures(), plan.peers(), plan.loads(), samples)

@@ -25,7 +25,8 @@ abstract class ReportingCommand implements Callable<Integer> {
   /** Finds or makes the checkout that {@code --beside} names. */
   final Checkout checkoutBeside(String named, String benchmark) throws InterruptedException {
     try {
-      return new Checkout("", Launcher.path(spec)).other(named, reporting.programs(benchmark));
+      Checkout ours = new Checkout("this one", Launcher.path(spec));
+      return ours.other(named, reporting.programs(benchmark));
     } catch (IOException e) {
       throw new ParameterException(
           spec.commandLine(), "--beside needs a commit or a checkout: " + e.getMessage(), e);

@@ -51,14 +51,13 @@ final class Latencies {
   String table() {
     TextTable table = new TextTable("ms, while", "writes", "p50", "p99", "worst");
     millis.forEach(
-        (phase, values) -> {
-          table.row(
-              phase.label(),
-              TextTable.number(values.size(), 0),
-              TextTable.number(Spread.percentile(values, PERCENTILES[0]), 1),
-              TextTable.number(Spread.percentile(values, PERCENTILES[1]), 1),
-              TextTable.number(Collections.max(values), 1));
-        });
+        (phase, values) ->
+            table.row(
+                phase.label(),
+                TextTable.number(values.size(), 0),
+                TextTable.number(Spread.percentile(values, PERCENTILES[0]), 1),
+                TextTable.number(Spread.percentile(values, PERCENTILES[1]), 1),
+                TextTable.number(Collections.max(values), 1)));
     return table.toString();
   }
 
