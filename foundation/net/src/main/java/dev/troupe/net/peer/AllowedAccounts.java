@@ -76,11 +76,6 @@ public record AllowedAccounts(boolean all, Set<Long> uids) {
     return all ? Optional.empty() : refusalOf(Peers.client(local, remote));
   }
 
-  /** Why the server of a connection that this process has opened is not trusted, if it is not. */
-  public Optional<String> refusalOfServer(SocketAddress local, SocketAddress remote) {
-    return all ? Optional.empty() : refusalOf(Peers.server(local, remote));
-  }
-
   /** Checks the client of an accepted connection, and logs a refusal. */
   public boolean admits(SocketAddress local, SocketAddress remote, String port) {
     Optional<String> refusal = refusalOfClient(local, remote);

@@ -61,10 +61,6 @@ public final class Linearizability {
    * @throws Undecided as {@link #violation} does
    */
   public static <S> void check(History history, Model<S> model) {
-    violation(history, model)
-        .ifPresent(
-            example -> {
-              throw new AssertionError(example);
-            });
+    Judges.check(violation(history, model));
   }
 }

@@ -4,10 +4,10 @@ import dev.troupe.testkit.judge.History.Operation;
 import dev.troupe.testkit.judge.History.Outcome;
 import dev.troupe.testkit.judge.QueueJudge.Item;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * What is certainly in a queue at a time: elements whose put was acknowledged before, and which
@@ -79,17 +79,8 @@ final class QueueContents {
 
   /** The one that covers the time and ends last. */
   private Full around(long at) {
-    int low = 0;
-    int high = full.size(); // the first that begins at this time or later
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (full.get(middle).from < at) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low > 0 && full.get(low - 1).to > at ? full.get(low - 1) : null;
+    int begun = leading(full.size(), i -> full.get(i).from < at);
+    return begun > 0 && full.get(begun - 1).to > at ? full.get(begun - 1) : null;
   }
 
   /** One that nobody took and is in; none if takes without an answer may have got all of these. */
@@ -106,28 +97,26 @@ final class QueueContents {
   }
 
   private int putBefore(long at) {
+    return leading(neverTaken.size(), i -> neverTaken.get(i).put.returned < at);
+  }
+
+  private int takesUntil(long at) {
+    return leading(unknownTakes.length, i -> unknownTakes[i] <= at);
+  }
+
+  /** How many places pass a test, by bisection: those that do come before all others. */
+  private static int leading(int size, IntPredicate passes) {
     int low = 0;
-    int high = neverTaken.size();
+    int high = size;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (neverTaken.get(middle).put.returned < at) {
+      if (passes.test(middle)) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
     return low;
-  }
-
-  private int takesUntil(long at) {
-    int place = Arrays.binarySearch(unknownTakes, at);
-    if (place < 0) {
-      return -place - 1;
-    }
-    while (place < unknownTakes.length && unknownTakes[place] == at) {
-      place++;
-    }
-    return place;
   }
 
   /** Why another one, which nobody is known to have taken, should have been taken before this. */

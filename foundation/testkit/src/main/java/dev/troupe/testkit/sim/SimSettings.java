@@ -3,6 +3,7 @@ package dev.troupe.testkit.sim;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Settings of one simulation. Defaults and meanings stand in {@code reference.conf} under {@code
@@ -84,15 +85,7 @@ public record SimSettings(
    * stay simulated.
    */
   public SimSettings withNodeConfig(Config config) {
-    return copy(
-        config,
-        maxSteps,
-        traceLines,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        clocksDiffer,
-        replayHint);
+    return with(draft -> draft.nodeConfig = config);
   }
 
   /** The same, as HOCON text. */
@@ -106,75 +99,36 @@ public record SimSettings(
    * --keep {keep}]}. What is in brackets is left out where all of them are.
    */
   public SimSettings withReplayHint(String hint) {
-    return copy(
-        nodeConfig,
-        maxSteps,
-        traceLines,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        clocksDiffer,
-        hint);
+    return with(draft -> draft.replayHint = hint);
   }
 
   /** The bound on the tasks of one simulation. */
   public SimSettings withMaxSteps(long steps) {
-    return copy(
-        nodeConfig,
-        steps,
-        traceLines,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        clocksDiffer,
-        replayHint);
+    return with(draft -> draft.maxSteps = steps);
   }
 
   /** The network loses a larger message. */
   public SimSettings withMaxMessageBytes(int bytes) {
-    return new SimSettings(
-        nodeConfig,
-        taskCost,
-        maxSteps,
-        traceLines,
-        bytes,
-        linkCapacity,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        clocksDiffer,
-        replayHint);
+    return with(draft -> draft.maxMessageBytes = bytes);
   }
 
   /** How many of the last events a failure shows. */
   public SimSettings withTraceLines(int lines) {
-    return copy(
-        nodeConfig,
-        maxSteps,
-        lines,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        clocksDiffer,
-        replayHint);
+    return with(draft -> draft.traceLines = lines);
   }
 
   /** How long a sync of a simulated disk takes. */
   public SimSettings withDiskSync(Duration min, Duration max) {
-    return copy(nodeConfig, maxSteps, traceLines, min, max, rootMayFail, clocksDiffer, replayHint);
+    return with(
+        draft -> {
+          draft.diskSyncMin = min;
+          draft.diskSyncMax = max;
+        });
   }
 
   /** Whether a root behaviour that throws only stops its node. */
   public SimSettings withRootMayFail(boolean mayFail) {
-    return copy(
-        nodeConfig,
-        maxSteps,
-        traceLines,
-        diskSyncMin,
-        diskSyncMax,
-        mayFail,
-        clocksDiffer,
-        replayHint);
+    return with(draft -> draft.rootMayFail = mayFail);
   }
 
   /**
@@ -182,37 +136,36 @@ public record SimSettings(
    * monotonic ones at 0, and differ only by what befalls them.
    */
   public SimSettings withClocksDiffer(boolean differ) {
-    return copy(
-        nodeConfig,
-        maxSteps,
-        traceLines,
-        diskSyncMin,
-        diskSyncMax,
-        rootMayFail,
-        differ,
-        replayHint);
+    return with(draft -> draft.clocksDiffer = differ);
   }
 
-  private SimSettings copy(
-      Config config,
-      long steps,
-      int lines,
-      Duration syncMin,
-      Duration syncMax,
-      boolean mayFail,
-      boolean differ,
-      String hint) {
+  private SimSettings with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
     return new SimSettings(
-        config,
+        draft.nodeConfig,
         taskCost,
-        steps,
-        lines,
-        maxMessageBytes,
+        draft.maxSteps,
+        draft.traceLines,
+        draft.maxMessageBytes,
         linkCapacity,
-        syncMin,
-        syncMax,
-        mayFail,
-        differ,
-        hint);
+        draft.diskSyncMin,
+        draft.diskSyncMax,
+        draft.rootMayFail,
+        draft.clocksDiffer,
+        draft.replayHint);
+  }
+
+  /** Those of these settings that a copy may change. */
+  private final class Draft {
+    Config nodeConfig = nodeConfig();
+    long maxSteps = maxSteps();
+    int traceLines = traceLines();
+    int maxMessageBytes = maxMessageBytes();
+    Duration diskSyncMin = diskSyncMin();
+    Duration diskSyncMax = diskSyncMax();
+    boolean rootMayFail = rootMayFail();
+    boolean clocksDiffer = clocksDiffer();
+    String replayHint = replayHint();
   }
 }
