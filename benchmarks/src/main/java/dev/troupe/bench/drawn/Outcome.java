@@ -8,17 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a work writes, and how two such results are compared. */
-public final class Outcome {
+public record Outcome(Format format, List<Column> columns, boolean ordered) {
   private static final double ROUNDING = 1e-10;
 
-  final Format format;
-  private final List<Column> columns;
-  private final boolean ordered;
-
-  Outcome(Format format, List<Column> columns, boolean ordered) {
-    this.format = format;
-    this.columns = List.copyOf(columns);
-    this.ordered = ordered;
+  public Outcome {
+    columns = List.copyOf(columns);
   }
 
   /** DuckDB writes a file for each thread, which is faster, unless the order counts. */

@@ -3,8 +3,10 @@ package dev.troupe.bench.gfs;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.mapreduce.MapReduceConnection;
+import dev.troupe.app.status.KnownCluster;
+import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Nodes;
-import dev.troupe.bench.launch.TroupeClient;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
@@ -31,7 +33,8 @@ final class GfsFiles implements MeasuredFiles {
   private static final int PIECE = 256 << 10;
 
   private final Nodes nodes;
-  private final TroupeClient client;
+  private final AtExit nodesEnd;
+  private final KnownCluster cluster;
   private final List<GfsConnection> clients = new ArrayList<>();
 
   /** A twin of each client that reads through sockets, as on another machine. */
@@ -40,19 +43,32 @@ final class GfsFiles implements MeasuredFiles {
   private final Gfs gfs;
   private final ActorSystem<?> system;
 
-  private GfsFiles(Nodes nodes, TroupeClient client) {
+  private GfsFiles(Nodes nodes, AtExit nodesEnd) throws IOException {
     this.nodes = nodes;
-    this.client = client;
-    this.gfs = client.connection().files().gfs();
-    this.system = client.connection().files().system();
-    clients.add(client.connection().files());
+    this.nodesEnd = nodesEnd;
+    this.cluster = nodes.cluster();
+    clients.add(MapReduceConnection.open(cluster).files());
+    this.gfs = clients.get(0).gfs();
+    this.system = clients.get(0).system();
+  }
+
+  /** Starts three nodes, which end with their first client, and at the latest with this JVM. */
+  private static GfsFiles start(Nodes nodes) throws IOException, InterruptedException {
+    AtExit end = AtExit.of(nodes::close);
+    try {
+      nodes.start(3);
+      return new GfsFiles(nodes, end);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      end.close();
+      throw e;
+    }
   }
 
   static GfsFiles start(Nodes nodes, int clients) throws IOException, InterruptedException {
-    GfsFiles files = new GfsFiles(nodes, TroupeClient.start(nodes));
+    GfsFiles files = start(nodes);
     try {
       while (files.clients.size() < clients) {
-        files.clients.add(GfsConnection.open(files.client.cluster()));
+        files.clients.add(GfsConnection.open(files.cluster));
       }
       files.clients.forEach(own -> files.remote.add(remoteTwin(own)));
     } catch (RuntimeException e) {
@@ -183,6 +199,7 @@ final class GfsFiles implements MeasuredFiles {
   @Override
   public void close() throws IOException {
     clients.subList(1, clients.size()).forEach(GfsConnection::close);
-    client.close();
+    clients.get(0).close();
+    nodesEnd.close();
   }
 }

@@ -3,7 +3,6 @@ package dev.troupe.bench.mapreduce;
 import dev.troupe.bench.tables.ParquetFiles;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Column.Kind;
-import dev.troupe.mapreduce.task.table.RowWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.LongFunction;
 
 /** Generates orders and their customers in Parquet, and sums up a result. */
 final class Tables {
@@ -36,10 +34,11 @@ final class Tables {
   /** Makes the folders {@code orders}, of so many rows, and {@code customers}. */
   static void write(Path folder, long orders) throws IOException {
     long customers = orders / ORDERS_PER_CUSTOMER + 1;
-    write(
+    ParquetFiles.write(
         folder.resolve("orders"),
         ORDERS,
         orders,
+        ROWS_PER_FILE,
         id -> {
           SplittableRandom random = new SplittableRandom(id);
           return new Object[] {
@@ -50,30 +49,17 @@ final class Tables {
             FIRST_DAY.plusDays(random.nextInt(1_096))
           };
         });
-    write(
+    ParquetFiles.write(
         folder.resolve("customers"),
         CUSTOMERS,
         customers,
+        ROWS_PER_FILE,
         id ->
             new Object[] {
               id,
               "name " + Long.toString(new SplittableRandom(id).nextLong(1L << 40), 36),
               FIRST_DAY.minusDays(id % 3_000)
             });
-  }
-
-  private static void write(
-      Path folder, List<Column> columns, long rows, LongFunction<Object[]> row) throws IOException {
-    ParquetFiles.inParts(
-        rows,
-        ROWS_PER_FILE,
-        (part, first, end) -> {
-          try (RowWriter out = ParquetFiles.writer(folder, part, columns)) {
-            for (long id = first; id < end; id++) {
-              out.write(row.apply(id));
-            }
-          }
-        });
   }
 
   /** The number of a result's rows and the sum of their hashes, which no order or scale changes. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,22 @@ public final class ParquetFiles {
   public interface Part {
     /** Writes the rows from {@code first} up to but without {@code end}. */
     void write(long number, long first, long end) throws IOException;
+  }
+
+  /** Writes a table on all cores, each row from its number. */
+  public static void write(
+      Path table, List<Column> columns, long rows, long rowsPerPart, LongFunction<Object[]> row)
+      throws IOException {
+    inParts(
+        rows,
+        rowsPerPart,
+        (part, first, end) -> {
+          try (RowWriter out = writer(table, part, columns)) {
+            for (long number = first; number < end; number++) {
+              out.write(row.apply(number));
+            }
+          }
+        });
   }
 
   /** Cuts a number of rows into parts, and writes these on all cores. */

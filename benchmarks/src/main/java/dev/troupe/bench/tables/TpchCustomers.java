@@ -59,16 +59,12 @@ final class TpchCustomers {
   private TpchCustomers() {}
 
   static void write(Path folder, long customers) throws IOException {
-    ParquetFiles.inParts(
+    ParquetFiles.write(
+        folder.resolve("customer"),
+        CUSTOMER,
         customers,
         CUSTOMERS_PER_FILE,
-        (part, first, end) -> {
-          try (RowWriter out = ParquetFiles.writer(folder.resolve("customer"), part, CUSTOMER)) {
-            for (long number = first; number < end; number++) {
-              out.write(customer(number + 1));
-            }
-          }
-        });
+        number -> customer(number + 1));
     try (RowWriter out = ParquetFiles.writer(folder.resolve("nation"), 0, NATION)) {
       for (int key = 0; key < NATIONS.size(); key++) {
         String nation = NATIONS.get(key);
