@@ -1,6 +1,5 @@
 package dev.troupe.testkit.process;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -45,7 +44,7 @@ public final class FreePorts {
       if (port % BLOCK == 0) {
         bound.ifPresentOrElse(RESERVATIONS::add, () -> next = port + BLOCK);
       } else if (bound.isPresent()) {
-        close(bound.get());
+        Sockets.close(bound.get());
         found.add(port);
       }
     }
@@ -60,7 +59,7 @@ public final class FreePorts {
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
       return Optional.of(socket);
     } catch (IOException taken) {
-      close(socket);
+      Sockets.close(socket);
       return Optional.empty();
     }
   }
@@ -75,20 +74,12 @@ public final class FreePorts {
     } catch (IOException noPort) {
       throw new UncheckedIOException(noPort);
     } finally {
-      held.forEach(FreePorts::close);
+      held.forEach(Sockets::close);
     }
   }
 
   /** One free port. */
   public static int one() {
     return find(1).get(0);
-  }
-
-  private static void close(Closeable socket) {
-    try {
-      socket.close();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
   }
 }

@@ -57,7 +57,7 @@ public final class TcpRelay implements AutoCloseable {
           new TcpRelay(
               new ServerSocket(listenAt.getPort(), 50, listenAt.getAddress()),
               new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
-      daemon(relay::accept, "relay to " + targetPort);
+      Sockets.daemon(relay::accept, "relay to " + targetPort);
       return relay;
     } catch (IOException noPort) {
       throw new UncheckedIOException(noPort);
@@ -72,7 +72,7 @@ public final class TcpRelay implements AutoCloseable {
   /** Resets all connections, and refuses new ones until {@link #heal}. */
   public void cut() {
     cut = true;
-    open.forEach(TcpRelay::reset);
+    open.forEach(Sockets::reset);
     open.clear();
   }
 
@@ -102,7 +102,7 @@ public final class TcpRelay implements AutoCloseable {
     deafBackward = false;
     delayNanos = 0;
     if (holes) {
-      open.forEach(TcpRelay::reset);
+      open.forEach(Sockets::reset);
       open.clear();
     }
   }
@@ -110,9 +110,7 @@ public final class TcpRelay implements AutoCloseable {
   @Override
   public void close() {
     try {
-      server.close();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+      Sockets.close(server);
     } finally {
       cut();
     }
@@ -143,8 +141,8 @@ public final class TcpRelay implements AutoCloseable {
     }
     open.add(onward);
     AtomicInteger ended = new AtomicInteger();
-    daemon(() -> pump(client, onward, true, ended), "relay forward");
-    daemon(() -> pump(onward, client, false, ended), "relay backward");
+    Sockets.daemon(() -> pump(client, onward, true, ended), "relay forward");
+    Sockets.daemon(() -> pump(onward, client, false, ended), "relay backward");
   }
 
   private void pump(Socket from, Socket to, boolean forward, AtomicInteger ended) {
@@ -178,21 +176,6 @@ public final class TcpRelay implements AutoCloseable {
 
   private void drop(Socket socket) {
     open.remove(socket);
-    reset(socket);
-  }
-
-  private static void reset(Socket socket) {
-    try {
-      socket.setSoLinger(true, 0);
-      socket.close();
-    } catch (IOException alreadyGone) {
-      // That is what was wanted.
-    }
-  }
-
-  private static void daemon(Runnable body, String name) {
-    Thread thread = new Thread(body, name);
-    thread.setDaemon(true);
-    thread.start();
+    Sockets.reset(socket);
   }
 }

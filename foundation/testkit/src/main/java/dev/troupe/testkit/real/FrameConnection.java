@@ -1,5 +1,6 @@
 package dev.troupe.testkit.real;
 
+import dev.troupe.testkit.process.Sockets;
 import dev.troupe.testkit.real.LinkFaults.Fate;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -64,9 +65,9 @@ final class FrameConnection {
   }
 
   void start() {
-    writer = daemon(this::write, "relay out");
-    daemon(this::read, "relay in");
-    daemon(this::back, "relay back");
+    writer = Sockets.daemon(this::write, "relay out");
+    Sockets.daemon(this::read, "relay in");
+    Sockets.daemon(this::back, "relay back");
   }
 
   private void read() {
@@ -138,7 +139,7 @@ final class FrameConnection {
   /** Ends both sides; what waits is lost, as with any connection that breaks. */
   void close() {
     onClose.accept(this);
-    reset(from);
+    Sockets.reset(from);
     end(to);
     Thread started = writer;
     if (started != null && started != Thread.currentThread()) {
@@ -153,21 +154,5 @@ final class FrameConnection {
     } catch (IOException alreadyGone) {
       // That is what was wanted.
     }
-  }
-
-  static void reset(Socket socket) {
-    try {
-      socket.setSoLinger(true, 0);
-      socket.close();
-    } catch (IOException alreadyGone) {
-      // That is what was wanted.
-    }
-  }
-
-  static Thread daemon(Runnable body, String name) {
-    Thread thread = new Thread(body, name);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
   }
 }

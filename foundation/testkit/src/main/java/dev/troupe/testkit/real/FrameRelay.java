@@ -1,5 +1,6 @@
 package dev.troupe.testkit.real;
 
+import dev.troupe.testkit.process.Sockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ final class FrameRelay implements AutoCloseable {
       throw new UncheckedIOException(taken);
     }
     this.links = links;
-    FrameConnection.daemon(this::accept, "relay at " + port);
+    Sockets.daemon(this::accept, "relay at " + port);
   }
 
   private void accept() {
@@ -54,7 +55,7 @@ final class FrameRelay implements AutoCloseable {
     try {
       to.connect(target, 5_000);
     } catch (IOException down) {
-      FrameConnection.reset(from);
+      Sockets.reset(from);
       throw down;
     }
     FrameConnection connection = new FrameConnection(from, to, links, open::remove);
@@ -68,9 +69,7 @@ final class FrameRelay implements AutoCloseable {
   @Override
   public void close() {
     try {
-      server.close();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+      Sockets.close(server);
     } finally {
       open.forEach(FrameConnection::close);
     }

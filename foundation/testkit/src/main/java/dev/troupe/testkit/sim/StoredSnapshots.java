@@ -27,7 +27,7 @@ final class StoredSnapshots {
 
   Optional<Stored> latest(String entity, SnapshotSelectionCriteria criteria) {
     return snapshots(entity).descendingMap().values().stream()
-        .filter(stored -> matches(stored, criteria))
+        .filter(stored -> criteria.matches(stored.metadata()))
         .findFirst();
   }
 
@@ -36,18 +36,10 @@ final class StoredSnapshots {
   }
 
   void delete(String entity, SnapshotSelectionCriteria criteria) {
-    snapshots(entity).values().removeIf(stored -> matches(stored, criteria));
+    snapshots(entity).values().removeIf(stored -> criteria.matches(stored.metadata()));
   }
 
   private NavigableMap<Long, Stored> snapshots(String entity) {
     return entities.getOrDefault(entity, new TreeMap<>());
-  }
-
-  private static boolean matches(Stored stored, SnapshotSelectionCriteria criteria) {
-    SnapshotMetadata at = stored.metadata();
-    return at.sequenceNr() <= criteria.maxSequenceNr()
-        && at.sequenceNr() >= criteria.minSequenceNr()
-        && at.timestamp() <= criteria.maxTimestamp()
-        && at.timestamp() >= criteria.minTimestamp();
   }
 }
