@@ -11,19 +11,15 @@ final class BufferInput extends ByteBufferInput {
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
   BufferInput() {
-    detach();
+    setBuffer(NONE);
   }
 
   /** Forgets the caller's buffer, and a text buffer of more than so many characters. */
   void detach(int keptChars) {
-    detach();
+    setBuffer(NONE);
     if (chars.length > keptChars) {
       chars = new char[32];
     }
-  }
-
-  private void detach() {
-    setBuffer(NONE);
   }
 
   @Override

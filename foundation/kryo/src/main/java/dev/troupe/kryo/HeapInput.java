@@ -8,19 +8,15 @@ final class HeapInput extends Input {
   private static final byte[] NONE = {};
 
   HeapInput() {
-    detach();
+    setBuffer(NONE);
   }
 
   /** Forgets the caller's bytes, and a text buffer of more than so many characters. */
   void detach(int keptChars) {
-    detach();
+    setBuffer(NONE);
     if (chars.length > keptChars) {
       chars = new char[32];
     }
-  }
-
-  private void detach() {
-    setBuffer(NONE);
   }
 
   @Override

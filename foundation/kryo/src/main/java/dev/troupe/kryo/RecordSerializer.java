@@ -31,11 +31,6 @@ public final class RecordSerializer<T> extends Serializer<T> {
   /** Made when it is first needed; by two threads at once, perhaps, which does no harm. */
   private RecordShape shape;
 
-  /** A serializer for a record that is added to a table. */
-  public RecordSerializer(Class<T> type) {
-    this(type, null);
-  }
-
   RecordSerializer(Class<T> type, Layout layout) {
     super(true, true);
     this.layout = layout;

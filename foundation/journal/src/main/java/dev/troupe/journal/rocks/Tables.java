@@ -138,10 +138,15 @@ public final class Tables implements Recovery.Target {
 
   @Override
   public void apply(List<Operation> operations, long frame) {
+    apply(operations, TableKeys.APPLIED, frame);
+  }
+
+  /** Applies operations and sets one number about the tables, in one atomic batch. */
+  private void apply(List<Operation> operations, byte[] metaKey, long number) {
     change(
         operations,
         batch -> {
-          batch.put(meta, TableKeys.APPLIED, TableKeys.number(frame));
+          batch.put(meta, metaKey, TableKeys.number(number));
           write(batch);
         });
   }
@@ -154,18 +159,9 @@ public final class Tables implements Recovery.Target {
   /** Shuts out the programs that do not know this format. */
   public void raiseFormat(long format) {
     if (format() < format) {
-      setFormat(format);
+      apply(List.of(), TableKeys.FORMAT, format);
       flush();
     }
-  }
-
-  private void setFormat(long format) {
-    change(
-        List.of(),
-        batch -> {
-          batch.put(meta, TableKeys.FORMAT, TableKeys.number(format));
-          write(batch);
-        });
   }
 
   /** Reads all that a recovery into these tables would read, and writes nothing. */

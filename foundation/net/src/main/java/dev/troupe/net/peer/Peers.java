@@ -2,6 +2,7 @@ package dev.troupe.net.peer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.troupe.net.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,9 +60,7 @@ public final class Peers {
   /** A server calls it before its first client, who may be gone by the end of a scan of /proc. */
   public static void loadNetlink() {
     if (OWN_UID >= 0 && !LOADS_NETLINK.getAndSet(true)) {
-      Thread loader = new Thread(() -> netlink = SockDiag.open(), "troupe-sock-diag");
-      loader.setDaemon(true);
-      loader.start();
+      Daemons.start("troupe-sock-diag", () -> netlink = SockDiag.open());
     }
   }
 

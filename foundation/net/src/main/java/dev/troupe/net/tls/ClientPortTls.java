@@ -48,12 +48,7 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
    * @throws BadTlsFile if the files cannot be used
    */
   public ClientPortTls(String port, PemFiles files, boolean required) throws BadTlsFile {
-    this(port, files, required, READ_AGAIN);
-  }
-
-  ClientPortTls(String port, PemFiles files, boolean required, Duration readAgain)
-      throws BadTlsFile {
-    this(port, files, required, readAgain, false);
+    this(port, files, required, READ_AGAIN, false);
   }
 
   ClientPortTls(String port, PemFiles files, boolean required, Duration readAgain, boolean asks)
@@ -72,7 +67,7 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
                           read.authorities(), Set.of(), (peer, why) -> onRefusedCertificate.run())
                     },
                 false)
-            : new RenewedContext(files, readAgain, read -> new TrustManager[0]);
+            : new RenewedContext(files, readAgain, read -> new TrustManager[0], true);
   }
 
   /**

@@ -66,7 +66,8 @@ public final class MutualTls implements SSLEngineProvider {
         new RenewedContext(
             files,
             section.getDuration("ssl-context-cache-ttl"),
-            read -> new TrustManager[] {trust(read)});
+            read -> new TrustManager[] {trust(read)},
+            true);
   }
 
   TrustManager trust(Credentials own) {

@@ -34,17 +34,8 @@ final class RenewedContext {
    * Reads the files.
    *
    * @param trust whom to take, by what was read
-   * @throws BadTlsFile if they cannot be used
-   */
-  RenewedContext(PemFiles files, Duration readAgain, Function<Credentials, TrustManager[]> trust)
-      throws BadTlsFile {
-    this(files, readAgain, trust, true);
-  }
-
-  /**
-   * The same.
-   *
    * @param oneAuthority whether the own certificate must come from the authorities of the peers
+   * @throws BadTlsFile if they cannot be used
    */
   RenewedContext(
       PemFiles files,

@@ -3,8 +3,8 @@ package dev.troupe.net.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.kryo.Growing;
+import dev.troupe.net.Hashes;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -99,11 +99,7 @@ public record Verifier(
   }
 
   private static byte[] hash(String algorithm, byte[] bytes) {
-    try {
-      return MessageDigest.getInstance(algorithm).digest(bytes);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return Hashes.named(algorithm).digest(bytes);
   }
 
   @Override

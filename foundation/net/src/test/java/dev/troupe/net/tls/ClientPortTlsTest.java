@@ -56,7 +56,7 @@ class ClientPortTlsTest {
   }
 
   private int serve(PemFiles files, boolean required) throws IOException {
-    return serve(new ClientPortTls("test", files, required, Duration.ZERO));
+    return serve(new ClientPortTls("test", files, required, Duration.ZERO, false));
   }
 
   private int serve(ClientPortTls tls) {
