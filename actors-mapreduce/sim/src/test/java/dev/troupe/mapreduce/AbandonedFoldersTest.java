@@ -32,7 +32,7 @@ class AbandonedFoldersTest {
       }
       """;
 
-  private static final String JAR = JobPaths.jar("job");
+  private static final String JAR = JobPaths.folder("job") + "/job.jar";
   private static final String CHAIN = JobPaths.folder("_temporary-chain");
 
   @TempDir Path disks;

@@ -120,11 +120,6 @@ public final class CommitNotes {
     return counters;
   }
 
-  /** Whether the counter's name tells of a change. */
-  public static boolean isChange(String counter) {
-    return counter.startsWith(CHANGE);
-  }
-
   /**
    * Keeps a replacing run's notes before its merge, for a commit that is repeated after a crash.
    */

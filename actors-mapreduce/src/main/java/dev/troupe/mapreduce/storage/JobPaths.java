@@ -42,11 +42,6 @@ public final class JobPaths {
         : Optional.empty();
   }
 
-  /** The classes that the job brings. */
-  public static String jar(String job) {
-    return folder(job) + "/job.jar";
-  }
-
   /** What an attempt has written of the output, and no coordinator has settled. */
   public static String draft(AttemptId attempt) {
     return folder(attempt.job()) + "/drafts/" + attempt.task() + "-" + attempt.attempt();

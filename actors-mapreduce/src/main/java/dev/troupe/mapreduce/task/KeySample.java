@@ -124,12 +124,8 @@ public final class KeySample {
         || RecordLines.isHead(head);
   }
 
-  /** Short splits, spread evenly over those of the job. */
-  public static List<Split> pieces(List<Split> splits) {
-    return pieces(splits, PIECES);
-  }
-
-  private static List<Split> pieces(List<Split> splits, int wanted) {
+  /** About so many short splits, spread evenly over those of the job. */
+  static List<Split> pieces(List<Split> splits, int wanted) {
     long total = splits.stream().mapToLong(Split::length).sum();
     long step = Math.max(PIECE_BYTES, total / wanted);
     List<Split> pieces =

@@ -26,7 +26,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,18 +53,9 @@ public final class LocalFiles {
 
   private LocalFiles() {}
 
-  /** The files that are the job's input, in its order; those of a folder sorted by path. */
-  public static List<Path> of(JobSpec job) throws IOException {
-    return listing(job).files().stream().map(file -> Path.of(file.path())).toList();
-  }
-
   /** The local disk, for a reader of tables. */
   public static LogSource source() {
     return new LocalTree();
-  }
-
-  static InputListing listing(JobSpec job) throws IOException {
-    return input(job).listing();
   }
 
   static LoggedInput input(JobSpec job) throws IOException {
@@ -185,15 +175,6 @@ public final class LocalFiles {
             .toList();
     return KeySample.samples(
         LoggedFiles.keptIn(folder, job, input.logged()), files, source, folder);
-  }
-
-  /** The splits of the job's files, as if these had chunks of this size. */
-  public static List<Split> splits(JobSpec job, long chunkBytes) throws IOException {
-    List<Split> splits = new ArrayList<>();
-    for (Path file : of(job)) {
-      splits.addAll(Inputs.splits(job, file.toString(), Files.size(file), chunkBytes));
-    }
-    return splits;
   }
 
   /** The first bytes of a split's file. */

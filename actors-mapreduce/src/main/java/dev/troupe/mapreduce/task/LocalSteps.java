@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.TableWrite;
 import dev.troupe.mapreduce.task.check.OptionalColumns;
+import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.ListingRules;
@@ -161,7 +162,7 @@ record LocalSteps(
   @Override
   public void delete(String step) {
     try {
-      TemporaryFolder.delete(Path.of(step));
+      Folders.delete(Path.of(step));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -45,13 +45,8 @@ public final class TemporaryFolder implements AutoCloseable {
   private synchronized void delete() throws IOException {
     if (!deleted) {
       deleted = true;
-      delete(path);
+      Folders.delete(path);
     }
-  }
-
-  /** Deletes a folder with all that is in it. */
-  static void delete(Path folder) throws IOException {
-    Folders.delete(folder);
   }
 
   private void deleteAtExit() {

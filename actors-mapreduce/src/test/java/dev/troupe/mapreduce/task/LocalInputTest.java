@@ -127,7 +127,7 @@ class LocalInputTest {
             .split(" ", -1)) {
       put("in/" + file, "text");
     }
-    InputListing listing = LocalFiles.listing(spec(new WordCount(), input, Map.of()));
+    InputListing listing = LocalFiles.input(spec(new WordCount(), input, Map.of())).listing();
     assertThat(listing.files())
         .extracting(file -> folder.resolve("in").relativize(Path.of(file.path())).toString())
         .containsExactly(files.split(" ", -1));
@@ -200,9 +200,11 @@ class LocalInputTest {
     }
     Job job = TestJobs.of(LinesOfFile.class);
     JobSpec spec = spec(job, "in", Map.of());
-    assertThat(LocalFiles.tasks(spec, LocalFiles.listing(spec), folder).splits()).hasSize(1);
+    assertThat(LocalFiles.tasks(spec, LocalFiles.input(spec).listing(), folder).splits())
+        .hasSize(1);
     JobSpec alone = spec.withParameters(Map.of("input.share-tasks", "false"));
-    assertThat(LocalFiles.tasks(alone, LocalFiles.listing(alone), folder).splits()).hasSize(60);
+    assertThat(LocalFiles.tasks(alone, LocalFiles.input(alone).listing(), folder).splits())
+        .hasSize(60);
     assertThat(lines(job, "in", Map.of())).containsExactlyInAnyOrderElementsOf(expected);
   }
 

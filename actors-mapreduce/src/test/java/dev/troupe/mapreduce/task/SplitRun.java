@@ -48,7 +48,7 @@ public final class SplitRun {
       partitions.add(new ArrayList<>());
     }
     int map = 0;
-    for (Split split : LocalFiles.splits(job, chunkBytes)) {
+    for (Split split : LocalSplits.of(job, chunkBytes)) {
       MapResult result = await(runner.map(mapTask(job, map, split), progress -> {}));
       count(result.counters());
       for (int i = 0; i < job.reducers(); i++) {
@@ -71,7 +71,7 @@ public final class SplitRun {
 
   private JobSpec withBounds(JobSpec job) throws IOException, TaskFailure {
     List<MapTask> samples = new ArrayList<>();
-    for (Split piece : KeySample.pieces(LocalFiles.splits(job, chunkBytes))) {
+    for (Split piece : KeySample.pieces(LocalSplits.of(job, chunkBytes), 32)) {
       samples.add(mapTask(job, samples.size(), piece));
     }
     return KeySample.withBounds(job, samples, new JobClasses(job, SplitRun.class.getClassLoader()));

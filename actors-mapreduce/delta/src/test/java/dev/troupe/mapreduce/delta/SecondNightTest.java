@@ -128,7 +128,7 @@ class SecondNightTest {
 
   private static List<String> changes(JobStatus run) {
     return run.counters().keySet().stream()
-        .filter(CommitNotes::isChange)
+        .filter(name -> name.startsWith("the table has changed: "))
         .map(name -> name.split(": ", 2)[1])
         .toList();
   }

@@ -13,8 +13,6 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,11 +146,6 @@ public record RowType(Class<?> raw, List<RowType> arguments) implements Serializ
   /** Whether a value can change after it was made. */
   public boolean isMutable() {
     return hasCollections() || hasPart(part -> part == byte[].class);
-  }
-
-  /** Whether a value can hold a point in time. */
-  public boolean hasTimes() {
-    return hasPart(part -> part == Instant.class || part == LocalDateTime.class);
   }
 
   /** Whether two values are {@code equals} exactly if their bytes as keys are, and stay so. */

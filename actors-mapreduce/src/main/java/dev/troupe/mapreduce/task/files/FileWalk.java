@@ -130,11 +130,6 @@ public final class FileWalk {
         .thenApply(FileWalk::byPath);
   }
 
-  /** How many hidden names the walk has passed over so far. */
-  public int hidden() {
-    return hidden.size();
-  }
-
   private CompletionStage<List<Entry>> matchesWithoutBraces(String pattern) {
     List<String> parts = Arrays.stream(pattern.split("/")).filter(part -> !part.isEmpty()).toList();
     CompletionStage<List<Entry>> found =

@@ -17,18 +17,6 @@ public final class Readers {
 
   private Readers() {}
 
-  /** Codecs are asked for only where the input has pairs. */
-  public static RecordReader<?, ?> open(
-      JobSpec job,
-      Split split,
-      Path file,
-      byte[] head,
-      BadInput bad,
-      Supplier<Codec<Object>> keys,
-      Supplier<Codec<Object>> values) {
-    return open(job, new InputPiece(split, head, open(file)), bad, keys, values);
-  }
-
   /** The same for a piece of a {@link MapInput}. Closing the reader closes the piece's stream. */
   public static RecordReader<?, ?> open(
       JobSpec job,

@@ -1,11 +1,8 @@
 package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.api.OutputKind;
-import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.type.Codec;
-import java.nio.file.Path;
 
 /** Writes emitted pairs to a file of the output. */
 public interface PairWriter<K, V> extends AutoCloseable {
@@ -19,38 +16,20 @@ public interface PairWriter<K, V> extends AutoCloseable {
   /** Bytes so far. */
   long length();
 
-  /** A writer of the kind that the job asks for. */
-  static <K, V> PairWriter<K, V> of(
-      OutputKind kind, Path file, Codec<K> keys, Codec<V> values, int maxRecord) {
-    return of(
-        kind,
-        new OutputFile(() -> new AlignedOutput(file), OutputPacking.NONE),
-        keys,
-        values,
-        maxRecord,
-        true);
-  }
-
-  /** The same, packed as the job asks. {@link #length()} counts the bytes before packing. */
+  /**
+   * A writer of the kind that the job asks for, packed as it asks. {@link #length()} counts the
+   * bytes before packing.
+   */
   static <K, V> PairWriter<K, V> of(
       JobSpec job, Target target, Codec<K> keys, Codec<V> values, int maxRecord) {
-    return of(
-        job.output(),
-        new OutputFile(target, OutputPacking.of(job)),
-        keys,
-        values,
-        maxRecord,
-        TextWriter.isRaw(job));
-  }
-
-  private static <K, V> PairWriter<K, V> of(
-      OutputKind kind, OutputFile out, Codec<K> keys, Codec<V> values, int maxRecord, boolean raw) {
-    return switch (kind) {
+    OutputFile out = new OutputFile(target, OutputPacking.of(job));
+    boolean raw = TextWriter.isRaw(job);
+    return switch (job.output()) {
       case TEXT -> new TextWriter<>(out, keys, values, maxRecord, raw);
       case PAIRS -> new PagesWriter<>(out, keys, values, maxRecord);
       case PARQUET, CSV, JSON_LINES, DELTA ->
           throw new IllegalArgumentException(
-              "only a job that JobBuilder has described writes " + kind);
+              "only a job that JobBuilder has described writes " + job.output());
     };
   }
 }

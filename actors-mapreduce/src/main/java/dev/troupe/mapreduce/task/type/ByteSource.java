@@ -45,13 +45,6 @@ public final class ByteSource {
     return array[advance(1)] & 0xff;
   }
 
-  /** The next byte, which stays the next one. */
-  public int peek() {
-    int b = next();
-    position--;
-    return b;
-  }
-
   public long nextLong() {
     int at = advance(8);
     return (long) LONG.get(array, at);

@@ -12,8 +12,8 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
-import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.ReduceTask;
@@ -72,7 +72,7 @@ class ProcessTaskRunnerTest {
   private MapTask task(Class<? extends Mapper<?, ?, ?, ?>> mapper, Map<String, String> parameters)
       throws IOException {
     JobSpec job = TestJobs.spec(TestJobs.of(mapper), input, folder.resolve("out"), parameters);
-    return files.mapTask(job, 0, LocalFiles.splits(job, 1 << 20).get(0));
+    return files.mapTask(job, 0, LocalSplits.of(job, 1 << 20).get(0));
   }
 
   private Fault fault(Class<? extends Mapper<?, ?, ?, ?>> mapper, String... parameters)
@@ -136,7 +136,7 @@ class ProcessTaskRunnerTest {
             "job.limit-seconds",
             "8");
     JobSpec job = TestJobs.spec(new Sort(), input, folder.resolve("out"), limits);
-    MapTask map = files.mapTask(job, 0, LocalFiles.splits(job, 64 << 20).get(0));
+    MapTask map = files.mapTask(job, 0, LocalSplits.of(job, 64 << 20).get(0));
     MapResult mapped = SplitRun.await(runner.map(map, progress -> {}));
     Path work = Files.createDirectory(folder.resolve("reduce"));
     OutputRing.in(work).create();

@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
@@ -135,7 +135,7 @@ class SandboxTest {
   private MapResult run(String user, Job job, Map<String, String> parameters) throws Exception {
     Path input = Files.writeString(top.resolve("input"), "word");
     JobSpec spec = TestJobs.spec(job, input, top.resolve("out"), parameters);
-    MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
+    MapTask like = files.mapTask(spec, 0, LocalSplits.of(spec, 1 << 20).get(0));
     AttemptId id = new AttemptId(user + "__x-0123456789abcdef", like.id().task(), 0);
     MapTask task =
         new MapTask(

@@ -3,7 +3,7 @@ package dev.troupe.mapreduce.task.child;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
-import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
@@ -27,7 +27,7 @@ final class Scripts implements Mapper<Long, String, String, Long> {
     Path input = Files.writeString(folder.resolve("script"), script);
     JobSpec job =
         TestJobs.spec(TestJobs.of(Scripts.class), input, folder.resolve("out"), parameters);
-    return files.mapTask(job, 0, LocalFiles.splits(job, 1 << 20).get(0));
+    return files.mapTask(job, 0, LocalSplits.of(job, 1 << 20).get(0));
   }
 
   /** A dead process stays listed until its parent asks for it, but has no command. */

@@ -7,7 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
-import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -113,7 +113,7 @@ class TaskLimitsTest {
     Map<String, String> heap = Map.of("job.heap-megabytes", "4096");
     JobSpec job =
         TestJobs.spec(TestJobs.of(BadMappers.Eats.class), input, folder.resolve("out"), heap);
-    MapTask task = files.mapTask(job, 0, LocalFiles.splits(job, 1 << 20).get(0));
+    MapTask task = files.mapTask(job, 0, LocalSplits.of(job, 1 << 20).get(0));
     Fault fault =
         catchThrowableOfType(TaskFailure.class, () -> SplitRun.await(runner.map(task, any -> {})))
             .fault();

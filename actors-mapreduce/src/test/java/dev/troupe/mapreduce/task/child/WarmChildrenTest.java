@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.jobs.InvertedIndex;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.PipelineStage;
@@ -129,7 +129,7 @@ class WarmChildrenTest {
                 folder.resolve("out"),
                 stage ? Map.of(PipelineStage.NUMBER, "1") : Map.of())
             .withOutputFolder(JobPaths.folder(PIPELINE) + "/step-1");
-    MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
+    MapTask like = files.mapTask(spec, 0, LocalSplits.of(spec, 1 << 20).get(0));
     AttemptId attempt = new AttemptId(id, like.id().task(), 0);
     return new MapTask(
         attempt, spec, like.split(), like.input(), like.head(), List.of(), like.folder(), jar);

@@ -3,7 +3,11 @@ package dev.troupe.mapreduce.task.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.output.PairWriter;
@@ -15,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +42,18 @@ class PairsSplitTest {
   @BeforeEach
   void write() throws Exception {
     Path path = folder.resolve("pairs");
+    JobSpec job =
+        JobBuilder.describe(
+            builder -> {
+              new WordCount().define(builder);
+              builder.output(OutputKind.PAIRS);
+            },
+            List.of("/in"),
+            "/out",
+            Map.of(),
+            Optional.empty());
     try (PairWriter<String, Long> writer =
-        PairWriter.of(OutputKind.PAIRS, path, keys, values, MAX)) {
+        PairWriter.of(job, () -> new AlignedOutput(path), keys, values, MAX)) {
       for (long i = 0; i < 3_000; i++) {
         // Some pairs are longer than a page, or than two.
         String key = i + "-" + "k".repeat(i % 1_000 == 500 ? 150_000 : (int) (i % 90));

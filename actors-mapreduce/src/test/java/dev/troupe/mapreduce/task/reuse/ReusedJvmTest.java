@@ -7,7 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.LocalSplits;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
@@ -107,7 +107,7 @@ class ReusedJvmTest {
     Path input = Files.writeString(top.resolve("input"), "word");
     JobSpec spec =
         TestJobs.spec(TestJobs.of(Leaves.class), input, top.resolve("out"), Map.of("leave", leave));
-    MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
+    MapTask like = files.mapTask(spec, 0, LocalSplits.of(spec, 1 << 20).get(0));
     MapTask task =
         new MapTask(
             new AttemptId(id, like.id().task(), 0),
