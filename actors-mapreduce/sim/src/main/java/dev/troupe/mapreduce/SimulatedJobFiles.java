@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.JobFilesException;
+import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -73,11 +74,6 @@ record SimulatedJobFiles(
     return JobOwner.of(job).map(users::named);
   }
 
-  /** Something that uses the local disk. */
-  private interface Local<T> {
-    T run() throws IOException;
-  }
-
   private <T> CompletionStage<T> ask(Supplier<T> request) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     boolean fails = trouble.strikes(random);
@@ -114,7 +110,7 @@ record SimulatedJobFiles(
         });
   }
 
-  private static <T> T local(Local<T> use) {
+  private static <T> T local(LocalDisk.Work<T> use) {
     try {
       return use.run();
     } catch (IOException e) {
@@ -124,12 +120,7 @@ record SimulatedJobFiles(
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    return listing(paths)
-        .thenApply(
-            found ->
-                found.files().stream()
-                    .map(file -> new InputFile(file.path(), file.length(), file.chunkBytes()))
-                    .toList());
+    return listing(paths).thenApply(InputFile::allOf);
   }
 
   @Override

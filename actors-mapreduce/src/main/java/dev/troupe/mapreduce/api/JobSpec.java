@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -63,6 +64,14 @@ public record JobSpec(
   /** The same job with other parameters. */
   public JobSpec withParameters(Map<String, String> others) {
     return with(inputs, outputFolder, others);
+  }
+
+  /** The same job with this parameter set. */
+  @InternalApi
+  public JobSpec withParameter(String parameter, String value) {
+    Map<String, String> all = new TreeMap<>(parameters);
+    all.put(parameter, value);
+    return withParameters(all);
   }
 
   /** The same job with other inputs. */

@@ -59,4 +59,12 @@ public final class Parameters {
   public SortedMap<String, String> asMap() {
     return values;
   }
+
+  /** A sorted copy of some parameters, in which those of the second map are set. */
+  @InternalApi
+  public static Map<String, String> joined(Map<String, String> some, Map<String, String> winning) {
+    Map<String, String> all = new TreeMap<>(some);
+    all.putAll(winning);
+    return all;
+  }
 }

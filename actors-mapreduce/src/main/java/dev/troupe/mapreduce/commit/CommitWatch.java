@@ -1,6 +1,6 @@
 package dev.troupe.mapreduce.commit;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
+import static dev.troupe.mapreduce.storage.JobFilesException.orIfLasting;
 
 import dev.troupe.gfs.merge.FolderVersion;
 import dev.troupe.mapreduce.storage.JobFiles;
@@ -9,7 +9,6 @@ import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.PathPattern;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,15 +32,7 @@ public record CommitWatch(List<String> inputs, Function<String, CompletionStage<
   public static CommitWatch of(JobFiles files, List<String> inputs) {
     return new CommitWatch(
         inputs,
-        path ->
-            files
-                .version(path)
-                .thenApply(FolderVersion::modifiedMillis)
-                .exceptionallyCompose(
-                    failure ->
-                        JobFilesException.isLasting(failure)
-                            ? completedStage(0L)
-                            : CompletableFuture.failedStage(failure)));
+        path -> orIfLasting(files.version(path).thenApply(FolderVersion::modifiedMillis), 0L));
   }
 
   /** Two results differ if a commit has come between them. */
@@ -53,7 +44,7 @@ public record CommitWatch(List<String> inputs, Function<String, CompletionStage<
             .map(this::topmost)
             .distinct()
             .toList();
-    return Batches.flatMap(topmost, path -> timeOf.apply(path).thenApply(List::of));
+    return Batches.map(topmost, timeOf);
   }
 
   private String topmost(String input) {

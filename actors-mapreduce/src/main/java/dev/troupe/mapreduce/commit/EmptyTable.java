@@ -11,13 +11,12 @@ import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Leaves a part without rows in a plain table that would lose its last file, since such a table has
@@ -74,11 +73,8 @@ record EmptyTable(JobFiles files, TableFiles table, TableFiles parts) {
             new Convert.Copy(), List.of(old.path()), "/none", Map.of(), Optional.empty());
     List<Column> typed = stored.stream().filter(one -> one.kind() != Column.Kind.UNKNOWN).toList();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      BinaryFormat.named(BinaryFormat.PARQUET).writer(job, typed, declared, bytes).close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(
+        () -> BinaryFormat.named(BinaryFormat.PARQUET).writer(job, typed, declared, bytes).close());
     return bytes.toByteArray();
   }
 }

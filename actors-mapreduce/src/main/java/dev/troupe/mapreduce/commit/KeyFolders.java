@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.commit;
 
+import static dev.troupe.mapreduce.storage.JobFilesException.orIfLasting;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.gfs.merge.FolderVersion;
@@ -7,7 +8,6 @@ import dev.troupe.mapreduce.key.EarlierRun;
 import dev.troupe.mapreduce.key.InputDigest;
 import dev.troupe.mapreduce.key.RunRecords;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -118,22 +117,14 @@ record KeyFolders(JobFiles files, TableWrite write) {
   }
 
   private CompletionStage<List<Done>> make(String folder, List<String> records) {
-    return Batches.flatMap(
-        records, record -> files.makeFolder(folder + "/" + record).thenApply(List::of));
+    return Batches.map(records, record -> files.makeFolder(folder + "/" + record));
   }
 
   /** The files whose rows the run has copied, if it has only copied. */
   private CompletionStage<List<FileTree.Entry>> copied() {
     return !write.copies()
         ? completedStage(List.of())
-        : files
-            .listing(write.inputs())
-            .thenApply(InputListing::files)
-            .exceptionallyCompose(
-                failure ->
-                    JobFilesException.isLasting(failure)
-                        ? completedStage(List.of())
-                        : CompletableFuture.failedStage(failure));
+        : orIfLasting(files.listing(write.inputs()).thenApply(InputListing::files), List.of());
   }
 
   private CompletionStage<Upkeep> upkeep(

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.commit;
 
+import static dev.troupe.mapreduce.storage.JobFilesException.orIfLasting;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.mapreduce.storage.JobFiles;
@@ -45,13 +46,7 @@ final class OutputPlace {
 
   /** A path that leads through a file, or is too long, has no log. */
   private static CompletionStage<List<String>> ifLogged(JobFiles files, String table) {
-    return files
-        .exists(table + LOG)
-        .exceptionallyCompose(
-            failure ->
-                JobFilesException.isLasting(failure)
-                    ? completedStage(false)
-                    : CompletableFuture.failedStage(failure))
+    return orIfLasting(files.exists(table + LOG), false)
         .thenApply(is -> is ? List.of(table) : List.of());
   }
 

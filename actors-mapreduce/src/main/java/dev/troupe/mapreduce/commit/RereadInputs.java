@@ -34,14 +34,14 @@ public final class RereadInputs {
             .mapToObj(stage.inputs()::get)
             .distinct()
             .toList();
-    return Batches.flatMap(
+    return Batches.map(
         inputs,
         input ->
             version(files, input)
                 .thenCompose(
                     now ->
-                        compare(files, pipeline + "/read-" + TableWrite.digest(input), input, now))
-                .thenApply(List::of));
+                        compare(
+                            files, pipeline + "/read-" + TableWrite.digest(input), input, now)));
   }
 
   /** A folder's totals also show what uploads and tables with a log have added. */

@@ -194,18 +194,16 @@ public record TableCommit(JobFiles files, TableWrite write) {
                 width(parts)
                     .thenCompose(
                         width ->
-                            Batches.flatMap(
+                            Batches.map(
                                 parts.all().stream()
                                     .map(part -> PART.matcher(part.path()))
                                     .filter(Matcher::matches)
                                     .toList(),
                                 part ->
-                                    files
-                                        .move(
-                                            part.group(),
-                                            part.group(1) + tag + width + part.group(2),
-                                            false)
-                                        .thenApply(List::of))));
+                                    files.move(
+                                        part.group(),
+                                        part.group(1) + tag + width + part.group(2),
+                                        false))));
   }
 
   /** The end of the parts' names in a plain table. */

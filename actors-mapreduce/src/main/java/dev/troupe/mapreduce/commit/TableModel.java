@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce.commit;
 
+import static dev.troupe.mapreduce.storage.JobFilesException.orIfLasting;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.input.OutlineReader;
@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -51,16 +50,15 @@ record TableModel(FileTree.Entry file, Layout layout) {
 
   /** Also empty if the table cannot be read, which must not keep a run from replacing it. */
   static CompletionStage<Optional<TableModel>> ifReadable(JobFiles files, TableFiles table) {
-    return of(files, table)
-        .thenApply(
-            model ->
-                model.filter(
-                    it -> it.layout.columns().isPresent() || !it.file.path().endsWith(".parquet")))
-        .exceptionallyCompose(
-            failure ->
-                JobFilesException.isLasting(failure)
-                    ? completedStage(Optional.empty())
-                    : CompletableFuture.failedStage(failure));
+    return orIfLasting(
+        of(files, table)
+            .thenApply(
+                model ->
+                    model.filter(
+                        it ->
+                            it.layout.columns().isPresent()
+                                || !it.file.path().endsWith(".parquet"))),
+        Optional.empty());
   }
 
   private static int width(FileTree.Entry file) {

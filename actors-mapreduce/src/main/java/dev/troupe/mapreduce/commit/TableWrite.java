@@ -148,8 +148,8 @@ public record TableWrite(
         table,
         folder,
         inputs,
-        joined(parameters, more),
-        writer.map(job -> job.withParameters(joined(job.parameters(), more))),
+        Parameters.joined(parameters, more),
+        writer.map(job -> job.withParameters(Parameters.joined(job.parameters(), more))),
         rewrite);
   }
 
@@ -168,12 +168,6 @@ public record TableWrite(
     Optional<String> owner =
         JobOwner.of(ChainJob.owner(folder.substring(folder.lastIndexOf('/') + 1)));
     return Optional.of(owner.map(User::nameIn).orElse("(administrator)"));
-  }
-
-  private static Map<String, String> joined(Map<String, String> some, Map<String, String> more) {
-    Map<String, String> all = new TreeMap<>(some);
-    all.putAll(more);
-    return all;
   }
 
   /**

@@ -70,12 +70,12 @@ public final class Unconfirmed {
             .thenCompose(deleted -> files.names(table))
             .thenCompose(
                 names ->
-                    Batches.flatMap(
+                    Batches.map(
                         names.stream()
                             .map(name -> table + "/" + name)
                             .filter(path -> path.startsWith(record.get()))
                             .toList(),
-                        path -> files.delete(path).thenApply(List::of)));
+                        files::delete));
   }
 
   static boolean isRecord(String name) {

@@ -3,8 +3,6 @@ package dev.troupe.mapreduce.migration;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.WriteMode;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Marks the mode of a run that states its range. A node of 0.6 would ignore the range, and a
@@ -19,8 +17,7 @@ public final class RangedModes {
     if (!RunRange.isIn(run.parameters())) {
       return run;
     }
-    Map<String, String> parameters = new TreeMap<>(run.parameters());
-    parameters.put(WriteMode.PARAMETER, WriteMode.of(parameters).word() + WriteMode.RANGED);
-    return run.withParameters(parameters);
+    return run.withParameter(
+        WriteMode.PARAMETER, WriteMode.of(run.parameters()).word() + WriteMode.RANGED);
   }
 }

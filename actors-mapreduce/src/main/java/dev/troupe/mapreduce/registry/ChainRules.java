@@ -75,10 +75,8 @@ final class ChainRules {
           "the running chains have more steps and counters than the cluster can record; run this"
               + " one without --background and --key");
     }
-    JobSpec spec = call.spec().get();
-    Map<String, String> parameters = new TreeMap<>(spec.parameters());
-    parameters.put(ChainJob.STEP_HASH, Long.toString(call.hash()));
-    return new Begin(id, spec.withParameters(parameters));
+    return new Begin(
+        id, call.spec().get().withParameter(ChainJob.STEP_HASH, Long.toString(call.hash())));
   }
 
   private static Decision onCommit(RegisteredChain chain, int step) {

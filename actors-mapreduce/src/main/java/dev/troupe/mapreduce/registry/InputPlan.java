@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.registry;
 
+import static dev.troupe.mapreduce.storage.JobFilesException.orIfLasting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -88,14 +87,6 @@ record InputPlan(LoggedInput input, List<List<Split>> tasks, List<CsvCuts> cuts)
 
   /** A file that cannot be read, such as one with a lost chunk, is left to its task. */
   private static CompletionStage<byte[]> orNone(CompletionStage<byte[]> read) {
-    return read.exceptionallyCompose(
-        failure -> {
-          if (JobFilesException.isLasting(failure)) {
-            return completedFuture(new byte[0]);
-          }
-          throw failure instanceof CompletionException wrapped
-              ? wrapped
-              : new CompletionException(failure);
-        });
+    return orIfLasting(read, new byte[0]);
   }
 }

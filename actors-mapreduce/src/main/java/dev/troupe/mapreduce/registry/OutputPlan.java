@@ -10,8 +10,6 @@ import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -57,9 +55,7 @@ final class OutputPlan {
       return completedStage(plan);
     }
     String path = folder + "/" + begun.name();
-    Map<String, String> parameters = new TreeMap<>(plan.spec().parameters());
-    parameters.put(TableCommit.BEGUN, path);
-    JobSpec spec = plan.spec().withParameters(parameters);
+    JobSpec spec = plan.spec().withParameter(TableCommit.BEGUN, path);
     return files
         .write(path, begun.bytes())
         .thenApply(written -> new JobPlan(spec, plan.splits(), ""));

@@ -108,12 +108,7 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    return listing(paths)
-        .thenApply(
-            listing ->
-                listing.files().stream()
-                    .map(file -> new InputFile(file.path(), file.length(), file.chunkBytes()))
-                    .toList());
+    return listing(paths).thenApply(InputFile::allOf);
   }
 
   @Override

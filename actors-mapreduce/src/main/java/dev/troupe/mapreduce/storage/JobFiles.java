@@ -35,7 +35,14 @@ public interface JobFiles {
    * @param length in bytes
    * @param chunkBytes length of its chunks, but for the last
    */
-  record InputFile(String path, long length, long chunkBytes) {}
+  record InputFile(String path, long length, long chunkBytes) {
+    /** The files of a listing. */
+    public static List<InputFile> allOf(InputListing listing) {
+      return listing.files().stream()
+          .map(file -> new InputFile(file.path(), file.length(), file.chunkBytes()))
+          .toList();
+    }
+  }
 
   /** The user whose rights a job has; empty for an administrator's job. */
   default Optional<Login> owner(String job) {

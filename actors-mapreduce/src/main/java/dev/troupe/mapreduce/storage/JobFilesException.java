@@ -1,6 +1,10 @@
 package dev.troupe.mapreduce.storage;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.net.Failures;
+import java.util.concurrent.CompletionStage;
 
 /** Something was not done with a file; the message names it, and why. */
 public final class JobFilesException extends RuntimeException {
@@ -27,5 +31,11 @@ public final class JobFilesException extends RuntimeException {
   public static boolean isLasting(Throwable failure) {
     Throwable cause = Failures.cause(failure);
     return cause instanceof JobFilesException refused && refused.lasting;
+  }
+
+  /** The stage, with this value in place of a lasting failure. */
+  public static <T> CompletionStage<T> orIfLasting(CompletionStage<T> stage, T value) {
+    return stage.exceptionallyCompose(
+        failure -> isLasting(failure) ? completedStage(value) : failedStage(failure));
   }
 }

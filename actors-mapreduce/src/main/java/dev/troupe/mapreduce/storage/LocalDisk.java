@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -16,7 +17,7 @@ import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.apache.pekko.util.ByteString;
 
 /** Lets what blocks on the disk run where blocking is allowed. */
-public final class LocalDisk {
+public record LocalDisk(Executor io) {
 
   /** What is done there. */
   @FunctionalInterface
@@ -30,23 +31,9 @@ public final class LocalDisk {
     void run() throws IOException;
   }
 
-  private final Executor io;
-
-  public LocalDisk(Executor io) {
-    this.io = io;
-  }
-
   /** The stage fails with an {@link UncheckedIOException}. */
   public <T> CompletionStage<T> get(Work<T> work) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return work.run();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        },
-        io);
+    return CompletableFuture.supplyAsync(() -> Uncheck.get(work::run), io);
   }
 
   public CompletionStage<Done> run(Act act) {

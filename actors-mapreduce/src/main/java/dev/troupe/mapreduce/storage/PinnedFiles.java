@@ -31,8 +31,7 @@ public final class PinnedFiles {
 
   /** The job with parameters for its files as they are now. Fails if one is missing. */
   public static CompletionStage<JobSpec> pin(JobSpec job, JobFiles files) {
-    return Batches.flatMap(paths(job), path -> files.pin(path).thenApply(List::of))
-        .thenApply(found -> with(job, found));
+    return Batches.map(paths(job), files::pin).thenApply(found -> with(job, found));
   }
 
   private static JobSpec with(JobSpec job, List<Split> files) {

@@ -226,23 +226,19 @@ public final class ChainRun implements Steps {
     } else if (forgone) { // so there is no table to look at, and none that needs a log
       if (OutputKinds.isDelta(writer.map(JobSpec::parameters).orElse(parameters.asMap()))) {
         parameters =
-            new Parameters(joined(parameters.asMap(), Map.of(OutputKinds.KIND, "parquet")));
+            new Parameters(
+                Parameters.joined(parameters.asMap(), Map.of(OutputKinds.KIND, "parquet")));
       }
       begun = true;
       return;
     }
     Map<String, String> more = backend.kept(writer);
-    parameters = new Parameters(joined(more, parameters.asMap()));
-    if (!backend.begin(writer.map(job -> job.withParameters(joined(more, job.parameters()))))) {
+    parameters = new Parameters(Parameters.joined(more, parameters.asMap()));
+    if (!backend.begin(
+        writer.map(job -> job.withParameters(Parameters.joined(more, job.parameters()))))) {
       throw new Repeated();
     }
     begun = true;
-  }
-
-  private static Map<String, String> joined(Map<String, String> some, Map<String, String> winning) {
-    Map<String, String> all = new TreeMap<>(some);
-    all.putAll(winning);
-    return all;
   }
 
   /** How a step has ended that the chain has not deleted. */
@@ -292,7 +288,7 @@ public final class ChainRun implements Steps {
   @Override
   public Step run(Job job, List<String> from, Map<String, String> own) throws InterruptedException {
     begin(Optional.empty());
-    Map<String, String> all = joined(parameters.asMap(), own);
+    Map<String, String> all = Parameters.joined(parameters.asMap(), own);
     ParameterCheck.checkSetByCode(all, parameters.asMap());
     return runWith(job, from, all);
   }

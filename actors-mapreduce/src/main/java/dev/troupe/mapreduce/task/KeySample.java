@@ -27,7 +27,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.annotation.InternalApi;
@@ -190,10 +189,8 @@ public final class KeySample {
         throw MapRun.at(MapRun.place(sample.split().path(), record.get()), e);
       }
     }
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(
+    return job.withParameter(
         RangePartitioner.BOUNDS, RangePartitioner.parameter(bounds(keys, job.reducers())));
-    return job.withParameters(parameters);
   }
 
   private static List<byte[]> keys(

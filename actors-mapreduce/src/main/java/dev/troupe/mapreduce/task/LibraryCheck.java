@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task;
 
+import static dev.troupe.mapreduce.task.version.CodeVersion.authorOf;
+
 import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -128,12 +130,6 @@ final class LibraryCheck {
 
   private static Predicate<MethodNode> named(String name, String descriptor) {
     return method -> method.name.equals(name) && method.desc.equals(descriptor);
-  }
-
-  /** The first two parts of the package, such as {@code com/example/}. */
-  private static String authorOf(String name) {
-    int first = name.indexOf('/');
-    return name.substring(0, Math.max(first, name.indexOf('/', first + 1)) + 1);
   }
 
   /** This method of a class, or else of its superclass, runs. So do their initializers. */

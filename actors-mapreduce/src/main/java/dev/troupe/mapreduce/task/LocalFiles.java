@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.commit.RunRange;
 import dev.troupe.mapreduce.commit.TableCommitter;
 import dev.troupe.mapreduce.commit.TableWrite;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -124,8 +124,7 @@ public final class LocalFiles {
     SplitPlan plan = new SplitPlan(job, listing.files(), 1, FileList.isAllowed(job));
     Set<String> packed = LogSource.await(plan.packed(path -> LocalTree.done(() -> head(path))));
     List<CsvCuts> cuts = LogSource.await(plan.cuts(packed, new LocalTree()::read));
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.putAll(CsvCuts.parameters(cuts));
+    Map<String, String> parameters = Parameters.joined(job.parameters(), CsvCuts.parameters(cuts));
     FileList list =
         FileList.of(
             plan.tasks(packed, cuts, Integer.MAX_VALUE), folder.toAbsolutePath().toString());

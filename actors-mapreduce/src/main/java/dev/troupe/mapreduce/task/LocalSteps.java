@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.check.OptionalColumns;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.ListingRules;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Runs the jobs of a chain in the calling thread.
@@ -59,11 +61,7 @@ record LocalSteps(
 
   @Override
   public void write(String path, byte[] bytes) {
-    try {
-      Files.write(Path.of(path), bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> Files.write(Path.of(path), bytes));
   }
 
   @Override
@@ -79,13 +77,9 @@ record LocalSteps(
 
   @Override
   public List<String> files(String input) {
-    try {
-      return LogSource.await(FileWalk.inputs(new LocalTree(), List.of(input))).files().stream()
-          .map(FileTree.Entry::path)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    InputListing listing =
+        Uncheck.get(() -> LogSource.await(FileWalk.inputs(new LocalTree(), List.of(input))));
+    return listing.files().stream().map(FileTree.Entry::path).toList();
   }
 
   @Override
@@ -95,11 +89,7 @@ record LocalSteps(
 
   @Override
   public void checkInput(String input, Optional<Class<?>> row, Map<String, String> parameters) {
-    try {
-      LocalFiles.check(input, row, parameters);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> LocalFiles.check(input, row, parameters));
   }
 
   @Override
@@ -125,11 +115,7 @@ record LocalSteps(
   @Override
   public Optional<TableShape> loggedTable(String path) {
     LocalTree tree = new LocalTree();
-    try {
-      return LogSource.await(LoggedInput.shape(tree, tree.absolute(path)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.get(() -> LogSource.await(LoggedInput.shape(tree, tree.absolute(path))));
   }
 
   @Override
@@ -161,10 +147,6 @@ record LocalSteps(
 
   @Override
   public void delete(String step) {
-    try {
-      Folders.delete(Path.of(step));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> Folders.delete(Path.of(step)));
   }
 }

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.input.InputPiece;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.packing.ArrayInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,7 +100,7 @@ final class UserReader implements RecordReader<Object, Object> {
   }
 
   /** Remembers its own failure, so that a reader that takes it for the end loses no records. */
-  private static final class Content extends InputStream {
+  private static final class Content extends ArrayInput {
     private final InputStream in;
     private long position;
     private FaultException failure;
@@ -109,13 +110,7 @@ final class UserReader implements RecordReader<Object, Object> {
     }
 
     @Override
-    public int read() {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] bytes, int offset, int length) {
+    protected int fill(byte[] bytes, int offset, int length) {
       try {
         int count = in.read(bytes, offset, length);
         position += Math.max(0, count);

@@ -173,8 +173,7 @@ final class FileRewriter {
         all.add(column);
       }
     }
-    return new FoundColumns(
-        Column.of("row", Column.Kind.RECORD, all), Column.of("row", Column.Kind.RECORD, untyped));
+    return new FoundColumns(Column.row(all), Column.row(untyped));
   }
 
   /**

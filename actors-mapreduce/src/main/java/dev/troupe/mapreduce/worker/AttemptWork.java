@@ -42,6 +42,7 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,12 +212,12 @@ final class AttemptWork {
             job -> {
               Function<Path, ReduceTask> in =
                   work -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar());
-              Run<Result> byFile =
+              Supplier<CompletionStage<Result>> byFile =
                   () -> made(own.resolve("work")).thenApply(in).thenCompose(this::reduceToFile);
               return shortCircuit()
                   .filter(way -> TableParameters.folders(job.spec()).isEmpty())
                   .map(way -> reduceToRing(way, in.apply(own.resolve("work-to-ring")), byFile))
-                  .orElseGet(byFile::start);
+                  .orElseGet(byFile);
             });
   }
 
@@ -238,7 +239,7 @@ final class AttemptWork {
 
   /** A write that fails half way must not cost an attempt: the task runs again, the other way. */
   private CompletionStage<Result> reduceToRing(
-      ShortCircuit way, ReduceTask task, Run<Result> otherwise) {
+      ShortCircuit way, ReduceTask task, Supplier<CompletionStage<Result>> otherwise) {
     OutputRing ring = OutputRing.in(task.folder());
     return made(task.folder())
         .thenCompose(work -> disk.run(ring::create))
@@ -262,7 +263,10 @@ final class AttemptWork {
   }
 
   private CompletionStage<Result> again(
-      CompletionStage<?> first, Throwable why, Path work, Run<Result> second) {
+      CompletionStage<?> first,
+      Throwable why,
+      Path work,
+      Supplier<CompletionStage<Result>> second) {
     boolean hopeless = isGfsFull(why);
     if (!stopped.get() && !hopeless) {
       LOG.warn("{} begins again, as its output was not saved: {}", id, fault(why).text());
@@ -302,16 +306,12 @@ final class AttemptWork {
     return Math.min(1, part) / 2;
   }
 
-  private interface Run<T> {
-    CompletionStage<T> start();
-  }
-
-  private <T> CompletionStage<T> orStopped(Run<T> run) {
+  private <T> CompletionStage<T> orStopped(Supplier<CompletionStage<T>> run) {
     if (stopped.get()) {
       return CompletableFuture.failedStage(
           new TaskFailure(Fault.of(Fault.Kind.STOPPED, "stopped before it began")));
     }
-    return run.start();
+    return run.get();
   }
 
   /** The stage of the work fails soon, unless it is done. */

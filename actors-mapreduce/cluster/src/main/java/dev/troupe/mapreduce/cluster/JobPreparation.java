@@ -13,7 +13,7 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import dev.troupe.mapreduce.task.check.OptionalColumns;
-import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a client does with a job before it submits it. */
@@ -80,7 +81,7 @@ public final class JobPreparation {
       }
       List<MapTask> samples = new ArrayList<>();
       for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {
-        LoggedInput found = listed(input, files);
+        LoggedInput found = awaitValid(LoggedInput.of(LogSource.of(files), input));
         JobSpec local = LoggedFiles.keptIn(folder.path(), input, found.logged());
         try (SamplePieces pieces = new SamplePieces(local, files)) {
           samples.addAll(KeySample.samples(local, wholeFiles(found), pieces, folder.path()));
@@ -90,19 +91,18 @@ public final class JobPreparation {
     }
   }
 
-  private static LoggedInput listed(JobSpec spec, JobFiles files) {
+  /** Waits for a stage, and throws an {@link InvalidJobException} of it as it is. */
+  static <T> T awaitValid(CompletionStage<T> stage) {
     try {
-      return LoggedInput.of(LogSource.of(files), spec).toCompletableFuture().join();
+      return stage.toCompletableFuture().join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof InvalidJobException refused ? refused : e;
     }
   }
 
   private static List<Split> wholeFiles(LoggedInput input) {
-    List<Split> splits = new ArrayList<>();
-    for (FileTree.Entry file : input.listing().files()) {
-      splits.add(new Split(file.path(), 0, file.length(), file.length()));
-    }
-    return splits;
+    return input.listing().files().stream()
+        .map(file -> FileList.whole(file.path(), file.length()))
+        .toList();
   }
 }

@@ -324,11 +324,7 @@ public record JobSubmission(
 
     @Override
     public Optional<TableShape> loggedTable(String path) {
-      try {
-        return await(LoggedInput.shape(LogSource.of(files), path));
-      } catch (CompletionException e) {
-        throw e.getCause() instanceof InvalidJobException refused ? refused : e;
-      }
+      return JobPreparation.awaitValid(LoggedInput.shape(LogSource.of(files), path));
     }
 
     @Override

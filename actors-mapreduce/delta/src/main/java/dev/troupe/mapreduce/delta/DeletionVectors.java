@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
-import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.logged.DeletionVector;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import java.io.ByteArrayInputStream;
@@ -121,12 +120,7 @@ final class DeletionVectors {
   /** Refuses a file of vectors that is not there. */
   static CompletionStage<Entry> entry(LogSource source, String path) {
     return source
-        .exists(path)
-        .thenCompose(
-            there ->
-                there
-                    ? source.listing(List.of(path)).thenApply(InputListing::files)
-                    : completedFuture(List.<Entry>of()))
+        .filesAt(path)
         .thenApply(
             found -> {
               if (found.size() != 1) {

@@ -112,8 +112,7 @@ final class Restore {
             .filter(path -> !path.isEmpty())
             .distinct()
             .toList();
-    Tables.await(
-        Batches.flatMap(vectors, path -> DeletionVectors.entry(source, path).thenApply(List::of)));
+    Tables.await(Batches.map(vectors, path -> DeletionVectors.entry(source, path)));
   }
 
   /** The files of one version that the other lacks. */

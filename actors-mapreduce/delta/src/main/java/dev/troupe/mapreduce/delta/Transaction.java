@@ -139,11 +139,11 @@ final class Transaction {
         .thenCompose(written -> files.names(folder))
         .thenCompose(
             names ->
-                Batches.flatMap(
+                Batches.map(
                     names.stream()
                         .map(name -> folder + "/" + name)
                         .filter(other -> other.endsWith(".json") && other.compareTo(path) < 0)
                         .toList(),
-                    earlier -> files.delete(earlier).thenApply(List::of)));
+                    files::delete));
   }
 }

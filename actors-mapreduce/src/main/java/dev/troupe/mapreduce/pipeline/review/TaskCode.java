@@ -7,10 +7,8 @@ import dev.troupe.mapreduce.pipeline.type.RowType;
 import dev.troupe.mapreduce.pipeline.type.Target;
 import dev.troupe.mapreduce.pipeline.type.UserFunction;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Array;
@@ -27,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -76,11 +75,7 @@ final class TaskCode {
   static TaskCode ofPart(Object part, Object pipeline, UserClasses classes) {
     TaskCode tasks = new TaskCode(pipeline, classes);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try {
-      FunctionStream.write(part, out, tasks::see);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> FunctionStream.write(part, out, tasks::see));
     tasks.bytes = out.size();
     return tasks;
   }

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.pipeline.review;
 
+import static dev.troupe.mapreduce.task.version.CodeVersion.authorOf;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -39,11 +41,6 @@ final class UserClasses {
 
   private static String packageOf(String name) {
     return name.substring(0, name.lastIndexOf('/') + 1);
-  }
-
-  private static String authorOf(String name) {
-    int first = name.indexOf('/');
-    return name.substring(0, Math.max(first, name.indexOf('/', first + 1)) + 1);
   }
 
   Optional<ClassNode> find(String name) {

@@ -13,6 +13,12 @@ public final class Batches {
 
   private Batches() {}
 
+  /** One answer to each question, in their order. */
+  public static <A, B> CompletionStage<List<B>> map(
+      List<A> questions, Function<A, CompletionStage<B>> ask) {
+    return flatMap(questions, question -> ask.apply(question).thenApply(List::of));
+  }
+
   /** All answers, in the order of the questions. */
   public static <A, B> CompletionStage<List<B>> flatMap(
       List<A> questions, Function<A, CompletionStage<List<B>>> ask) {

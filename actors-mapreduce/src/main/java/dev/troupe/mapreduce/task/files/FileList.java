@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -41,12 +42,7 @@ public record FileList(List<Split> splits, String path, byte[] bytes) {
 
   /** Whether the job lets its files share tasks; throws if its parameter is wrong. */
   public static boolean isAllowed(JobSpec job) {
-    String value = job.parameters().getOrDefault(SHARE_TASKS, "true");
-    if (!value.equals("true") && !value.equals("false")) {
-      throw new IllegalArgumentException(
-          SHARE_TASKS + " must be true or false, not '" + value + "'");
-    }
-    return value.equals("true");
+    return new Parameters(job.parameters()).choice(SHARE_TASKS, "true", "false").equals("true");
   }
 
   /**

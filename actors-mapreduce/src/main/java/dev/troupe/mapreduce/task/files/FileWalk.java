@@ -51,7 +51,7 @@ public final class FileWalk {
   /** The files of a job. Fails if a path is not there, or nothing matches a pattern. */
   public static CompletionStage<InputListing> inputs(FileTree tree, List<String> inputs) {
     LoggedTables tables = new LoggedTables(tree);
-    return Batches.flatMap(inputs, input -> forJob(tree).input(input, tables).thenApply(List::of))
+    return Batches.map(inputs, input -> forJob(tree).input(input, tables))
         .thenApply(InputListing::joined);
   }
 

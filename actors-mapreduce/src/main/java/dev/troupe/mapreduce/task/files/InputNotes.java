@@ -48,9 +48,7 @@ public final class InputNotes {
 
   /** The job with the note that it has nothing to do. */
   public static JobSpec notedAsRepeat(JobSpec job) {
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(PREFIX + TableCommit.REPEATED, "1");
-    return job.withParameters(parameters);
+    return job.withParameter(PREFIX + TableCommit.REPEATED, "1");
   }
 
   /** The tasks' counters together with the job's notes. */

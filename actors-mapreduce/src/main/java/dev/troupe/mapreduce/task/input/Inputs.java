@@ -142,7 +142,8 @@ public final class Inputs {
     return switch (job.input()) {
       case TEXT, CSV, JSON_LINES, READER, TABLE ->
           new LineCut(split, TextEncoding.of(head, parameters), maxRecord);
-      case WHOLE_FILE -> new WholeFileCut(split, maxRecord);
+      // Of a file that is too long, enough to see that.
+      case WHOLE_FILE -> new FirstBytes(Math.min(split.fileLength(), maxRecord + 1L));
       case PAIRS -> new PairsCut(split);
       case RECORDS -> throw new IllegalArgumentException("records are not cut out of their file");
     };

@@ -17,7 +17,10 @@ public final class Readers {
 
   private Readers() {}
 
-  /** The same for a piece of a {@link MapInput}. Closing the reader closes the piece's stream. */
+  /**
+   * A reader of a piece of a {@link MapInput}. Closing it closes the piece's stream. Codecs are
+   * asked for only where the input has pairs.
+   */
   public static RecordReader<?, ?> open(
       JobSpec job,
       InputPiece piece,

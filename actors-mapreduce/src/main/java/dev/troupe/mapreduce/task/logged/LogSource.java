@@ -21,6 +21,16 @@ public interface LogSource {
 
   CompletionStage<Boolean> exists(String path);
 
+  /** The files at a path; none if it does not exist. */
+  default CompletionStage<List<Entry>> filesAt(String path) {
+    return exists(path)
+        .thenCompose(
+            there ->
+                there
+                    ? listing(List.of(path)).thenApply(InputListing::files)
+                    : CompletableFuture.completedFuture(List.of()));
+  }
+
   /**
    * Whether a path such as {@code /sales@v3} is a file or folder of its own, and so names no
    * version. A user who has only the table may not ask for the names beside it.

@@ -54,8 +54,7 @@ final class VersionListing {
   }
 
   private CompletionStage<InputListing> oneByOne(List<String> inputs) {
-    return Batches.flatMap(inputs, input -> input(input).thenApply(List::of))
-        .thenApply(InputListing::joined);
+    return Batches.map(inputs, this::input).thenApply(InputListing::joined);
   }
 
   /** A name that exists is never taken for a version. */
@@ -181,18 +180,8 @@ final class VersionListing {
         file ->
             (known.containsKey(file.path())
                     ? completedFuture(List.of(known.get(file.path())))
-                    : entry(file.path()))
+                    : source.filesAt(file.path()))
                 .thenApply(entry -> checked(table, version, file, entry)));
-  }
-
-  private CompletionStage<List<Entry>> entry(String path) {
-    return source
-        .exists(path)
-        .thenCompose(
-            exists ->
-                exists
-                    ? source.listing(List.of(path)).thenApply(InputListing::files)
-                    : completedFuture(List.of()));
   }
 
   private static List<Entry> checked(String table, long version, DataFile file, List<Entry> found) {

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.gfs.GfsLimits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -13,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A ring buffer in a file, through which a reduce task hands its output to its worker piece by
@@ -56,11 +56,7 @@ public record OutputRing(Path path) {
 
   /** Deletes it, so that the task's next piece fails. */
   public void giveUp() {
-    try {
-      Files.deleteIfExists(path);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> Files.deleteIfExists(path));
   }
 
   /** The pieces from this number on that are there, up to half the ring. Their slots are freed. */

@@ -7,7 +7,6 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.decimal.Decimals;
 import dev.troupe.mapreduce.task.packing.CsvForm;
 import dev.troupe.mapreduce.task.table.AsciiForms;
-import dev.troupe.mapreduce.task.table.BadValue;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.PlainText;
@@ -144,13 +143,7 @@ final class TextRowWriter implements RowWriter {
   }
 
   private void add(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))
-          && Character.isBmpCodePoint(text.codePointAt(i++))) {
-        throw BadValue.of(text, "has half a character");
-      }
-    }
-    byte[] bytes = text.getBytes(UTF_8);
+    byte[] bytes = PlainText.utf8(text);
     lines.put(bytes, 0, bytes.length);
   }
 

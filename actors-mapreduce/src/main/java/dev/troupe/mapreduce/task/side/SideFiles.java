@@ -51,9 +51,7 @@ public final class SideFiles {
 
   /** The job for tasks that have its side files in this folder. */
   public static JobSpec in(Path folder, JobSpec job) {
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(FOLDER, folder.toAbsolutePath().toString());
-    return job.withParameters(parameters);
+    return job.withParameter(FOLDER, folder.toAbsolutePath().toString());
   }
 
   /** Has each side file under its name, executable; the job's tasks on a node share it. */

@@ -47,6 +47,6 @@ public record AnyRow(List<Column> columns, List<Scalars> sources, Object[] value
         types.set(i, TypeInference.of(columns.get(i).name(), values[i], sources.get(i)));
       }
     }
-    return Column.of("row", Column.Kind.RECORD, types);
+    return Column.row(types);
   }
 }

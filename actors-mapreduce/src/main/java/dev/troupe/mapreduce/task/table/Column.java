@@ -87,7 +87,7 @@ public record Column(
     return new Column(name, kind, true, children, 0, 0, null);
   }
 
-  static Column row(List<Column> fields) {
+  public static Column row(List<Column> fields) {
     return of("row", Kind.RECORD, fields);
   }
 

@@ -13,7 +13,7 @@ public final class ColumnLists {
 
   /** As a parameter's value. */
   public static String text(List<Column> columns) {
-    return PlainText.json(Column.of("row", Column.Kind.RECORD, columns).toPlain());
+    return PlainText.json(Column.row(columns).toPlain());
   }
 
   /** All come back as optional columns. */
@@ -34,9 +34,7 @@ public final class ColumnLists {
         .forEach(name -> found.add(Column.of(name, Column.Kind.UNKNOWN)));
     Column row =
         ChosenTypes.like(
-            Column.of("row", Column.Kind.RECORD, found),
-            Column.of("row", Column.Kind.RECORD, model),
-            copy.parameters().containsKey(Convert.LIKE));
+            Column.row(found), Column.row(model), copy.parameters().containsKey(Convert.LIKE));
     return new ChosenTypes(new Parameters(copy.parameters())).applyTo(row).children();
   }
 }

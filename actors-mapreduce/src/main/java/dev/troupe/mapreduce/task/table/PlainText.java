@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.table;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.NumberOutput;
@@ -94,5 +95,16 @@ public final class PlainText {
       }
     }
     return true;
+  }
+
+  /** Refuses half a character, for which the JDK would write a question mark. */
+  public static byte[] utf8(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))
+          && Character.isBmpCodePoint(text.codePointAt(i++))) {
+        throw BadValue.of(text, "has half a character");
+      }
+    }
+    return text.getBytes(UTF_8);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.version;
 
+import static dev.troupe.mapreduce.task.version.CodeVersion.authorOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -46,7 +47,7 @@ final class CodeHash {
   private CodeHash(List<String> roots, ClassLoader loader) {
     this.loader = loader;
     roots.forEach(root -> unread.add(root.replace('.', '/')));
-    this.authors = unread.stream().map(CodeHash::authorOf).collect(Collectors.toSet());
+    this.authors = unread.stream().map(CodeVersion::authorOf).collect(Collectors.toSet());
   }
 
   static String of(List<String> roots, ClassLoader loader) {
@@ -70,11 +71,6 @@ final class CodeHash {
   private static URL find(String file, ClassLoader loader) {
     URL found = PLATFORM.matcher(file).matches() ? null : loader.getResource(file);
     return found == null || found.getProtocol().equals("jrt") ? null : found;
-  }
-
-  private static String authorOf(String name) {
-    int first = name.indexOf('/');
-    return name.substring(0, Math.max(first, name.indexOf('/', first + 1)) + 1);
   }
 
   private void addClass(String name) throws IOException {

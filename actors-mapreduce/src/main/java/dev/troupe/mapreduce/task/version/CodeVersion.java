@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.WeakHashMap;
 
 /**
@@ -35,9 +34,7 @@ public final class CodeVersion {
     if (roots.isEmpty()) {
       return job;
     }
-    Map<String, String> parameters = new TreeMap<>(job.parameters());
-    parameters.put(PARAMETER, hash(roots, loader) + " " + String.join(" ", roots));
-    return job.withParameters(parameters);
+    return job.withParameter(PARAMETER, hash(roots, loader) + " " + String.join(" ", roots));
   }
 
   /** Throws an {@link InvalidJobException} if the loader has another version than the job. */
@@ -64,5 +61,13 @@ public final class CodeVersion {
     return HASHES
         .computeIfAbsent(loader, first -> new HashMap<>())
         .computeIfAbsent(roots, first -> CodeHash.of(roots, loader));
+  }
+
+  /**
+   * The first two parts of the package in a class's internal name, such as {@code com/example/}.
+   */
+  public static String authorOf(String name) {
+    int first = name.indexOf('/');
+    return name.substring(0, Math.max(first, name.indexOf('/', first + 1)) + 1);
   }
 }

@@ -156,7 +156,7 @@ final class Shredder {
           && text.codePointCount(0, text.length()) > max) {
         throw BadValue.of(text, "is longer than the table's " + max + " characters");
       }
-      return utf8(text);
+      return PlainText.utf8(text);
     } else if (column.kind() != Column.Kind.BYTES && physical == Type.BYTE_ARRAY) {
       return PlainText.of(value).getBytes(UTF_8);
     } else if (value instanceof BigDecimal decimal) {
@@ -167,16 +167,6 @@ final class Shredder {
       return fixed;
     }
     return (byte[]) value;
-  }
-
-  private static byte[] utf8(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))
-          && Character.isBmpCodePoint(text.codePointAt(i++))) {
-        throw BadValue.of(text, "has half a character");
-      }
-    }
-    return text.getBytes(UTF_8);
   }
 
   private BigDecimal unscaled(BigDecimal value) {
