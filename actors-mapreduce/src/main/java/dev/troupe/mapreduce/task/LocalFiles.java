@@ -155,6 +155,8 @@ public final class LocalFiles {
 
   /** The map tasks of the job's {@link KeySample}, with their input in this folder. */
   static List<MapTask> samples(JobSpec job, Path folder) throws IOException {
+    LoggedInput input = input(job);
+    JobSpec local = LoggedFiles.keptIn(folder, job, input.logged());
     KeySample.Source source =
         new KeySample.Source() {
           @Override
@@ -164,16 +166,14 @@ public final class LocalFiles {
 
           @Override
           public void copy(Split piece, byte[] head, Path to) throws IOException {
-            LocalFiles.copy(job, piece, head, to);
+            LocalFiles.copy(local, piece, head, to);
           }
         };
-    LoggedInput input = input(job);
     List<Split> files =
         input.listing().files().stream()
             .map(file -> FileList.whole(file.path(), file.length()))
             .toList();
-    return KeySample.samples(
-        LoggedFiles.keptIn(folder, job, input.logged()), files, source, folder);
+    return KeySample.samples(local, files, source, folder);
   }
 
   /** The first bytes of a split's file. */

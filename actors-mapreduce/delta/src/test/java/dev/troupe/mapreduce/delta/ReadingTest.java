@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.formats.parquet.ParquetFormat;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.pipeline.Condition;
 import dev.troupe.mapreduce.pipeline.Inputs;
+import dev.troupe.mapreduce.pipeline.Ordering;
 import dev.troupe.mapreduce.pipeline.Output;
 import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.task.Counters;
@@ -587,6 +588,39 @@ class ReadingTest {
     assertThat(lines(run(new SecondDay(), table.toString())))
         .containsExactly("{'id':9,'day':2,'note':null}");
     assertThat(counters).containsEntry(Counters.SKIPPED_ROW_GROUPS, 1L);
+  }
+
+  static final class SortedSales implements Pipeline {
+    @Override
+    public Output define(Inputs in) {
+      return in.read(Sale.class).sort(Ordering.ascending(Sale::id)).write(OutputKind.JSON_LINES);
+    }
+  }
+
+  @Test
+  void aSortSamplesTheColumnsByTheirStoredNames() throws Exception {
+    String metadata =
+        metadata(
+            "",
+            "'delta.columnMapping.mode':'name'",
+            Logs.mapped("id", "long", "c1", 1),
+            Logs.mapped("day", "integer", "c2", 2));
+    List<Column> columns = List.of(ID, Column.of("day", Kind.INT));
+    long[] ids = new Random(1).longs(20_000).toArray();
+    Stream<Object[]> rows = LongStream.of(ids).mapToObj(id -> new Object[] {id, 2});
+    entry(0, NEWEST, metadata, add("a", mappingOf(metadata), columns, rows, ""));
+
+    Path output = run(new SortedSales(), table.toString(), "job.reducers=2");
+
+    assertThat(lines(output))
+        .isEqualTo(
+            LongStream.of(ids)
+                .sorted()
+                .mapToObj("{'id':%s,'day':2,'note':null}"::formatted)
+                .toList());
+    try (Stream<Path> parts = Files.list(output)) {
+      assertThat(parts.filter(part -> part.toFile().length() > 0)).hasSize(2);
+    }
   }
 
   @Test
