@@ -90,42 +90,34 @@ public record JobStatus(
         break;
       }
     }
-    return new JobStatus(
-        job,
-        name,
-        outputFolder,
-        phase,
-        maps,
-        reduces,
-        workers,
-        failures,
-        counters,
-        error,
-        acceptedMillis,
-        endedMillis,
-        List.copyOf(all.subList(0, count)),
-        all.size() - count);
+    return with(phase, counters, error, List.copyOf(all.subList(0, count)), all.size() - count);
   }
 
   /** This status with other counters. */
   @InternalApi
   public JobStatus withCounters(SortedMap<String, Long> others) {
-    return with(phase, others, error);
+    return with(phase, others, error, inputs, omittedInputs);
   }
 
   /** This status after a failure. */
   @InternalApi
   public JobStatus failed(String why) {
-    return with(JobPhase.FAILED, counters, why);
+    return with(JobPhase.FAILED, counters, why, inputs, omittedInputs);
   }
 
   /** The same for a list of many: without counters, and the first line of the error. */
   @InternalApi
   public JobStatus inShort() {
-    return with(phase, new TreeMap<>(), error.lines().findFirst().orElse(""));
+    return with(
+        phase, new TreeMap<>(), error.lines().findFirst().orElse(""), inputs, omittedInputs);
   }
 
-  private JobStatus with(JobPhase newPhase, SortedMap<String, Long> newCounters, String newError) {
+  private JobStatus with(
+      JobPhase newPhase,
+      SortedMap<String, Long> newCounters,
+      String newError,
+      List<String> named,
+      int omitted) {
     return new JobStatus(
         job,
         name,
@@ -139,7 +131,7 @@ public record JobStatus(
         newError,
         acceptedMillis,
         endedMillis,
-        inputs,
-        omittedInputs);
+        named,
+        omitted);
   }
 }

@@ -3,12 +3,9 @@ package dev.troupe.mapreduce;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.mapreduce.task.packing.OutputPacking;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
+import org.apache.commons.io.function.Uncheck;
 
 /** Writes an input as other engines leave it: nested, partly packed, with hidden files. */
 final class FolderInput {
@@ -33,19 +30,10 @@ final class FolderInput {
       String name = String.format(Locale.ROOT, "/part-%02d", i);
       store.put(plain + name, text);
       store.put(
-          input + "/day=" + i / FILES_IN_A_FOLDER + name, random.nextBoolean() ? gzip(text) : text);
+          input + "/day=" + i / FILES_IN_A_FOLDER + name,
+          random.nextBoolean() ? Uncheck.apply(OutputPacking.GZIP::pack, text) : text);
     }
     store.put(input + "/_SUCCESS", "done".getBytes(UTF_8));
     store.put(input + "/day=0/.part-00.crc", "crc".getBytes(UTF_8));
-  }
-
-  private static byte[] gzip(byte[] text) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream out = OutputPacking.GZIP.around(bytes)) {
-      out.write(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toByteArray();
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.storage.JobFiles;
@@ -28,17 +30,13 @@ record ModelFiles(int maps, List<String> nodes) implements JobFiles {
 
   private static final int REPLICAS = 3;
 
-  private static <T> CompletionStage<T> now(T value) {
-    return CompletableFuture.completedFuture(value);
-  }
-
   private static <T> CompletionStage<T> noBytes() {
     return CompletableFuture.failedStage(new JobFilesException(true, "a model has no bytes", null));
   }
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    return now(
+    return completedFuture(
         IntStream.range(0, maps)
             .mapToObj(map -> String.format(Locale.ROOT, "%s/crawl-%07d", paths.get(0), map))
             .map(path -> new InputFile(path, CHUNK, CHUNK))
@@ -59,17 +57,17 @@ record ModelFiles(int maps, List<String> nodes) implements JobFiles {
               .toList();
       chunks.put(path, List.of(new FileChunk(0, 0, CHUNK, holders)));
     }
-    return now(chunks);
+    return completedFuture(chunks);
   }
 
   @Override
   public CompletionStage<Boolean> exists(String path) {
-    return now(false);
+    return completedFuture(false);
   }
 
   @Override
   public CompletionStage<byte[]> head(String path, int bytes) {
-    return now(new byte[0]);
+    return completedFuture(new byte[0]);
   }
 
   @Override
@@ -90,16 +88,16 @@ record ModelFiles(int maps, List<String> nodes) implements JobFiles {
 
   @Override
   public CompletionStage<Done> move(String from, String to, boolean overwrite) {
-    return now(Done.getInstance());
+    return completedFuture(Done.getInstance());
   }
 
   @Override
   public CompletionStage<Done> delete(String path) {
-    return now(Done.getInstance());
+    return completedFuture(Done.getInstance());
   }
 
   @Override
   public CompletionStage<List<String>> names(String folder) {
-    return now(List.of());
+    return completedFuture(List.of());
   }
 }

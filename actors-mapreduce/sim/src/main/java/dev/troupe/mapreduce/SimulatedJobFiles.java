@@ -8,7 +8,6 @@ import dev.troupe.mapreduce.commit.CommitWatch;
 import dev.troupe.mapreduce.owner.JobOwner;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.JobFilesException;
-import dev.troupe.mapreduce.storage.LocalDisk;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -36,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.apache.commons.io.function.IOSupplier;
 import org.apache.pekko.Done;
 
 /**
@@ -110,9 +110,9 @@ record SimulatedJobFiles(
         });
   }
 
-  private static <T> T local(LocalDisk.Work<T> use) {
+  private static <T> T local(IOSupplier<T> use) {
     try {
-      return use.run();
+      return use.get();
     } catch (IOException e) {
       throw new JobFilesException(false, "the local disk: " + e, e);
     }

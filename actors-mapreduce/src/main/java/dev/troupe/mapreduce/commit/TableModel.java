@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.input.OutlineReader;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
@@ -74,7 +73,7 @@ record TableModel(FileTree.Entry file, Layout layout) {
     }
     long head = Math.min(file.length(), PackedFormat.HEAD);
     return files
-        .read(new Split(file.path(), 0, head, file.length(), file.fileId()))
+        .read(file.range(0, head))
         .thenApply(bytes -> Layout.formatOf(file.path(), bytes))
         .thenCompose(
             format ->

@@ -152,13 +152,7 @@ public final class InputDigest {
     CRC32C sum = new CRC32C();
     CompletionStage<Void> read = completedStage(null);
     for (long start = 0; start < file.length(); start += PIECE) {
-      Split piece =
-          new Split(
-              file.path(),
-              start,
-              Math.min(file.length(), start + PIECE),
-              file.length(),
-              file.fileId());
+      Split piece = file.range(start, Math.min(file.length(), start + PIECE));
       read = read.thenCompose(before -> files.read(piece)).thenAccept(sum::update);
     }
     return read.thenApply(all -> sum.getValue());

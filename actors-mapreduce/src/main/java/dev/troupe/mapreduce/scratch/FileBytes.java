@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Adds up files that change meanwhile. One with several names or readers counts once. */
 public final class FileBytes {
@@ -65,11 +66,7 @@ public final class FileBytes {
     }
   }
 
-  private interface Visit {
-    void accept(Path file) throws IOException;
-  }
-
-  private static void forEachIn(Path folder, Visit visit) {
+  private static void forEachIn(Path folder, IOConsumer<Path> visit) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
         try {

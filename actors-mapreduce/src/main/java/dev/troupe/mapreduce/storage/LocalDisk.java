@@ -1,12 +1,13 @@
 package dev.troupe.mapreduce.storage;
 
 import dev.troupe.mapreduce.scratch.DeletionCheck;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.apache.commons.io.function.IORunnable;
+import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.io.function.Uncheck;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -19,24 +20,12 @@ import org.apache.pekko.util.ByteString;
 /** Lets what blocks on the disk run where blocking is allowed. */
 public record LocalDisk(Executor io) {
 
-  /** What is done there. */
-  @FunctionalInterface
-  public interface Work<T> {
-    T run() throws IOException;
-  }
-
-  /** The same, without a result. */
-  @FunctionalInterface
-  public interface Act {
-    void run() throws IOException;
-  }
-
   /** The stage fails with an {@link UncheckedIOException}. */
-  public <T> CompletionStage<T> get(Work<T> work) {
-    return CompletableFuture.supplyAsync(() -> Uncheck.get(work::run), io);
+  public <T> CompletionStage<T> get(IOSupplier<T> work) {
+    return CompletableFuture.supplyAsync(() -> Uncheck.get(work), io);
   }
 
-  public CompletionStage<Done> run(Act act) {
+  public CompletionStage<Done> run(IORunnable act) {
     return get(
         () -> {
           act.run();

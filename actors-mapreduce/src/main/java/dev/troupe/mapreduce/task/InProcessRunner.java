@@ -91,11 +91,6 @@ public final class InProcessRunner implements TaskRunner {
   }
 
   @Override
-  public void endJob(String job) {
-    // Nothing is kept between tasks.
-  }
-
-  @Override
   public void close() {
     attempts.keySet().forEach(this::stop);
   }

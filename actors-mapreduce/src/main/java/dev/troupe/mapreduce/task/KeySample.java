@@ -4,7 +4,9 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.task.check.InputCheck.Source;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.filter.InputFilter;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.InputKinds;
@@ -60,28 +62,23 @@ public final class KeySample {
         && !job.parameters().containsKey(RangePartitioner.BOUNDS);
   }
 
-  /** Where the pieces come from. */
-  public interface Source {
-    /** The first bytes of the piece's file. */
-    byte[] head(Split piece) throws IOException;
-
-    /** Brings what the piece needs of its file to the local disk. */
-    void copy(Split piece, byte[] head, Path to) throws IOException;
-  }
-
   /**
    * Map tasks over pieces of these files. Where a file can be read only from its beginning, one
    * task stands for all its pieces, and is in the list that often.
    *
    * @param folder takes the tasks' input
    */
-  public static List<MapTask> samples(JobSpec job, List<Split> files, Source source, Path folder)
+  public static List<MapTask> samples(JobSpec job, InputListing input, Source source, Path folder)
       throws IOException {
     List<MapTask> samples = new ArrayList<>();
     Map<String, MapTask> beginnings = new HashMap<>();
     // Bounds only balance the ranges, so a folder's name is reason enough to pass over a file.
     InputFilter filter = InputFilter.of(job);
-    List<Split> read = files.stream().filter(file -> !filter.excludesFolder(file.path())).toList();
+    List<Split> read =
+        input.files().stream()
+            .filter(file -> !filter.excludesFolder(file.path()))
+            .map(file -> FileList.whole(file.path(), file.length()))
+            .toList();
     for (Split piece : pieces(read, piecesFor(job))) {
       MapTask task = beginnings.get(piece.path());
       if (task == null) {
@@ -97,7 +94,7 @@ public final class KeySample {
 
   private static MapTask sample(JobSpec job, Split piece, Source source, Path folder, int number)
       throws IOException {
-    byte[] head = source.head(piece);
+    byte[] head = source.head(job, piece);
     long first = Packing.isPacked(job, head) ? Packing.firstBlockBytes(head) : BEGINNING_BYTES;
     Split split =
         takesBeginning(job, head)
@@ -108,7 +105,7 @@ public final class KeySample {
       split = new Split(piece.path(), piece.start(), piece.start(), piece.fileLength());
     }
     Path input = Files.createTempFile(folder, "sample-", "");
-    source.copy(split, head, input);
+    source.copy(job, split, head, input);
     AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
     return new MapTask(id, job, split, input, head, List.of(), folder, Optional.empty());
   }

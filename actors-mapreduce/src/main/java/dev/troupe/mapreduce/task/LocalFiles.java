@@ -157,23 +157,7 @@ public final class LocalFiles {
   static List<MapTask> samples(JobSpec job, Path folder) throws IOException {
     LoggedInput input = input(job);
     JobSpec local = LoggedFiles.keptIn(folder, job, input.logged());
-    KeySample.Source source =
-        new KeySample.Source() {
-          @Override
-          public byte[] head(Split piece) throws IOException {
-            return LocalFiles.head(piece);
-          }
-
-          @Override
-          public void copy(Split piece, byte[] head, Path to) throws IOException {
-            LocalFiles.copy(local, piece, head, to);
-          }
-        };
-    List<Split> files =
-        input.listing().files().stream()
-            .map(file -> FileList.whole(file.path(), file.length()))
-            .toList();
-    return KeySample.samples(local, files, source, folder);
+    return KeySample.samples(local, input.listing(), PIECES, folder);
   }
 
   /** The first bytes of a split's file. */

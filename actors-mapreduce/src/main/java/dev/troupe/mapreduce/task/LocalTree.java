@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 
 /** The names on the local disk. It follows links, and answers in the calling thread. */
 final class LocalTree implements FileTree, LogSource {
@@ -21,13 +22,9 @@ final class LocalTree implements FileTree, LogSource {
   /** A local file is one chunk. */
   private static final long CHUNK_BYTES = Long.MAX_VALUE / 2;
 
-  interface DiskCall<T> {
-    T run() throws IOException;
-  }
-
-  static <T> CompletionStage<T> done(DiskCall<T> call) {
+  static <T> CompletionStage<T> done(IOSupplier<T> call) {
     try {
-      return CompletableFuture.completedFuture(call.run());
+      return CompletableFuture.completedFuture(call.get());
     } catch (IOException | InvalidJobException e) {
       return CompletableFuture.failedFuture(e);
     }

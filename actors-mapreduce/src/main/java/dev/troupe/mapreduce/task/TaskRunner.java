@@ -52,7 +52,7 @@ public interface TaskRunner extends AutoCloseable {
    * The job, or the pipeline of this id, has ended on this worker: what is kept for its next task
    * is given back.
    */
-  void endJob(String job);
+  default void endJob(String job) {}
 
   /** Ends all attempts and child JVMs. */
   @Override

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.apache.commons.io.function.IOSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -95,7 +96,7 @@ public final class TaskLogServer extends AbstractBehavior<TaskLogServer.Command>
     return this;
   }
 
-  private void answer(Address replyTo, long id, LocalDisk.Work<ToClient> work) {
+  private void answer(Address replyTo, long id, IOSupplier<ToClient> work) {
     if (reading < MAX_READS) {
       reading++;
       getContext()

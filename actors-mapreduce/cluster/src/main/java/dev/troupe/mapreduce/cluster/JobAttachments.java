@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,11 +53,9 @@ public record JobAttachments(List<Path> jars, Map<String, Path> sideFiles) {
 
   /** Blocks until all are there. */
   void upload(JobFiles files, String folder) {
-    Map<String, Path> all = new LinkedHashMap<>();
     for (int i = 0; i < jars.size(); i++) {
-      all.put(jar(folder, i), jars.get(i));
+      save(files, jars.get(i), jar(folder, i));
     }
-    all.forEach((path, file) -> save(files, file, path));
     sideFiles.forEach((name, file) -> saveSideFile(files, file, sideFile(folder, name)));
   }
 

@@ -9,11 +9,9 @@ import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.NativeText;
-import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
 import dev.troupe.mapreduce.task.check.OptionalColumns;
-import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.logged.LogSource;
 import dev.troupe.mapreduce.task.logged.LoggedFiles;
 import dev.troupe.mapreduce.task.logged.LoggedInput;
@@ -83,8 +81,8 @@ public final class JobPreparation {
       for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {
         LoggedInput found = awaitValid(LoggedInput.of(LogSource.of(files), input));
         JobSpec local = LoggedFiles.keptIn(folder.path(), input, found.logged());
-        try (SamplePieces pieces = new SamplePieces(local, files)) {
-          samples.addAll(KeySample.samples(local, wholeFiles(found), pieces, folder.path()));
+        try (SamplePieces pieces = new SamplePieces(files)) {
+          samples.addAll(KeySample.samples(local, found.listing(), pieces, folder.path()));
         }
       }
       return KeySample.withBounds(spec, samples, classes);
@@ -98,11 +96,5 @@ public final class JobPreparation {
     } catch (CompletionException e) {
       throw e.getCause() instanceof InvalidJobException refused ? refused : e;
     }
-  }
-
-  private static List<Split> wholeFiles(LoggedInput input) {
-    return input.listing().files().stream()
-        .map(file -> FileList.whole(file.path(), file.length()))
-        .toList();
   }
 }

@@ -125,12 +125,6 @@ public record JobSubmission(
     }
   }
 
-  private JobSpec describe(
-      Job job, List<String> inputs, String output, Map<String, String> parameters, String folder) {
-    return loader.describe(
-        job, inputs, output, attachments.parameters(folder, parameters), attachments.jar(folder));
-  }
-
   /** The job with the version of its code, and the bounds that its partitioner may need. */
   public JobSpec completed(JobSpec spec) {
     return loader.call(
@@ -230,7 +224,8 @@ public record JobSubmission(
     public JobStatus run(
         Job job, List<String> inputs, String output, Map<String, String> parameters)
         throws InterruptedException {
-      JobSpec spec = completed(describe(job, inputs, output, parameters, folder));
+      Map<String, String> all = attachments.parameters(folder, parameters);
+      JobSpec spec = completed(loader.describe(job, inputs, output, all, attachments.jar(folder)));
       table.check(spec);
       String id =
           entry

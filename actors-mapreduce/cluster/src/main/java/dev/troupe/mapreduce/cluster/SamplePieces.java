@@ -2,8 +2,8 @@ package dev.troupe.mapreduce.cluster;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.check.InputCheck;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -12,28 +12,26 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /** Fetches the pieces of a sample, several at once. They are complete when this is closed. */
-final class SamplePieces implements KeySample.Source, AutoCloseable {
+final class SamplePieces implements InputCheck.Source, AutoCloseable {
 
   private static final int AT_ONCE = 8;
 
-  private final JobSpec spec;
   private final JobFiles files;
   private final Map<String, byte[]> heads = new HashMap<>();
   private final Queue<CompletableFuture<?>> copies = new ArrayDeque<>();
 
-  SamplePieces(JobSpec spec, JobFiles files) {
-    this.spec = spec;
+  SamplePieces(JobFiles files) {
     this.files = files;
   }
 
   @Override
-  public byte[] head(Split piece) {
+  public byte[] head(JobSpec spec, Split piece) {
     return heads.computeIfAbsent(
         piece.path(), path -> files.head(spec, piece).toCompletableFuture().join());
   }
 
   @Override
-  public void copy(Split piece, byte[] head, Path to) {
+  public void copy(JobSpec spec, Split piece, byte[] head, Path to) {
     if (copies.size() == AT_ONCE) {
       copies.remove().join();
     }

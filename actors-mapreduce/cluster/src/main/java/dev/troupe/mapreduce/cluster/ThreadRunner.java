@@ -81,11 +81,6 @@ final class ThreadRunner implements TaskRunner {
     }
   }
 
-  @Override
-  public void endJob(String job) {
-    // Nothing is kept between tasks.
-  }
-
   /** Waits for the threads, so that none writes into a folder that the next node opens. */
   @Override
   public void close() {

@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.delta;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
-import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.logged.DeletionVector;
@@ -139,11 +138,8 @@ final class DeletionVectors {
     if (vector.offset() > file.length() - length) {
       throw damaged(vector, new IOException("it ends too early"));
     }
-    Split range =
-        new Split(
-            file.path(), vector.offset(), vector.offset() + length, file.length(), file.fileId());
     return source
-        .read(range)
+        .read(file.range(vector.offset(), vector.offset() + length))
         .thenApply(
             bytes -> {
               try {

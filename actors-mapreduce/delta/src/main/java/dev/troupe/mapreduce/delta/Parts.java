@@ -92,7 +92,7 @@ record Parts(Optional<TableShape> shape, ColumnMapping mapping, List<Part> all) 
     }
     Range range = needs.ranges().get(0);
     return source
-        .read(new Split(file.path(), range.start(), range.end(), file.length(), file.fileId()))
+        .read(file.range(range.start(), range.end()))
         .thenCompose(
             bytes -> {
               if (bytes.length < range.length()) {

@@ -50,7 +50,7 @@ public final class InputCheck {
   private static final Set<Kind> NUMBERS = EnumSet.range(Kind.INT, Kind.DOUBLE);
   private static final Set<Kind> DATED = EnumSet.of(Kind.DATE, Kind.DATE_TIME, Kind.INSTANT);
 
-  /** Reads as a job's task would. Its methods block. */
+  /** Reads as a job's task would, for a check or a sample of keys. Its methods block. */
   public interface Source {
     byte[] head(JobSpec job, Split split) throws IOException;
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.files;
 
+import dev.troupe.mapreduce.task.Split;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +34,11 @@ public interface FileTree {
 
     public boolean isFolder() {
       return kind == Kind.FOLDER;
+    }
+
+    /** These bytes of this very file. */
+    public Split range(long start, long end) {
+      return new Split(path, start, end, length, fileId);
     }
 
     String name() {

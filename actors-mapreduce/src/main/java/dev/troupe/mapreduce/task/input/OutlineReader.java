@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.packing.PackedFormat;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
@@ -28,7 +27,7 @@ public record OutlineReader(JobSpec job, Function<Split, CompletionStage<byte[]>
 
   /** Empty if the file has none, or is damaged. */
   public CompletionStage<Optional<Outline>> of(FileTree.Entry entry) {
-    Split file = FileList.whole(entry.path(), entry.length()).withFileId(entry.fileId());
+    Split file = entry.range(0, entry.length());
     Range first = new Range(0, file.length() <= SHORT_FILE ? file.length() : PackedFormat.HEAD);
     return read(file, first)
         .thenCompose(

@@ -4,7 +4,6 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.JobFilesException;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.InputListing;
 import java.io.IOException;
@@ -93,9 +92,7 @@ public interface LogSource {
 
       @Override
       public CompletionStage<byte[]> read(Entry file) {
-        return files.head(
-            FileList.whole(file.path(), file.length()).withFileId(file.fileId()),
-            Math.toIntExact(file.length()));
+        return files.head(file.range(0, file.length()), Math.toIntExact(file.length()));
       }
     };
   }

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.migration.ValueMarks;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -94,6 +95,15 @@ public enum OutputPacking {
     try (InputStream content = new Unpacker(new ByteArrayInputStream(bytes))) {
       return content.readAllBytes();
     }
+  }
+
+  /** The packed form of these bytes. */
+  public byte[] pack(byte[] bytes) throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = around(packed)) {
+      out.write(bytes);
+    }
+    return packed.toByteArray();
   }
 
   /** A stream that packs into this one, and closes it. */

@@ -8,11 +8,9 @@ import io.airlift.compress.lz4.Lz4Compressor;
 import io.airlift.compress.lz4.Lz4Decompressor;
 import io.airlift.compress.snappy.SnappyCompressor;
 import io.airlift.compress.snappy.SnappyDecompressor;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +39,7 @@ final class Compression {
       case SNAPPY -> pack(new SnappyCompressor(), page);
       case LZ4_RAW -> pack(new Lz4Compressor(), page);
       case ZSTD -> Zstd.compress(page);
-      case GZIP -> gzip(page);
+      case GZIP -> OutputPacking.GZIP.pack(page);
       default -> page;
     };
   }
@@ -50,14 +48,6 @@ final class Compression {
     byte[] packed = new byte[compressor.maxCompressedLength(page.length)];
     return Arrays.copyOf(
         packed, compressor.compress(page, 0, page.length, packed, 0, packed.length));
-  }
-
-  private static byte[] gzip(byte[] page) throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = OutputPacking.GZIP.around(packed)) {
-      out.write(page);
-    }
-    return packed.toByteArray();
   }
 
   /** Fills what remains of the page. */
