@@ -30,12 +30,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Looks at the whole file system when all is quiet again: at its disks, and as a reader.
- *
- * @param node of a user who has nothing else to do
- */
-record Audit(GfsWorld world, SimNode node) {
+/** Looks at the whole file system when all is quiet again: at its disks, and as a reader. */
+final class Audit {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -43,6 +39,17 @@ record Audit(GfsWorld world, SimNode node) {
   private static final Duration RECOVERY = Duration.ofSeconds(60);
 
   private static final Duration AGAIN = Duration.ofMillis(500);
+
+  private final GfsWorld world;
+  private final SimNode node;
+
+  /**
+   * @param node of a user who has nothing else to do
+   */
+  Audit(GfsWorld world, SimNode node) {
+    this.world = world;
+    this.node = node;
+  }
 
   /** Waits for the answer to a call, which must succeed. */
   <T> T ask(Function<User, CompletionStage<T>> question) {

@@ -13,7 +13,7 @@ import org.apache.pekko.util.ByteString;
  * end each use is what a walk through the listings counts, a user who deletes everything has all
  * her space back, and a write that is far too long is stopped before its end.
  */
-record QuotaAudit(Sim sim, Audit audit) {
+final class QuotaAudit {
   static final String OUTER = "/a";
   static final String INNER = "/a/n";
 
@@ -29,6 +29,14 @@ record QuotaAudit(Sim sim, Audit audit) {
 
   /** A request that waits for leases to end may be done after its client has died. */
   private static final Duration QUIET = Duration.ofMillis(2_500);
+
+  private final Sim sim;
+  private final Audit audit;
+
+  QuotaAudit(Sim sim, Audit audit) {
+    this.sim = sim;
+    this.audit = audit;
+  }
 
   void setQuotas() {
     List.of(INNER, CHANGING).forEach(path -> audit.ask(user -> user.gfs().mkdirs(path)));

@@ -7,7 +7,7 @@ import java.util.List;
  * Two disks have a replica of the same chunk where one was away while the chunk was copied to the
  * other. The better replica serves, and the other one is deleted.
  */
-record ReplicaDuplicates(World world) {
+final class ReplicaDuplicates {
 
   /** Of each disk with each heartbeat. */
   private static final int AT_ONCE = 100;
@@ -19,6 +19,12 @@ record ReplicaDuplicates(World world) {
       Comparator.<Replica>comparingLong(replica -> replica.version)
           .thenComparing(replica -> !replica.isDamaged())
           .thenComparingLong(Replica::tail);
+
+  private final World world;
+
+  ReplicaDuplicates(World world) {
+    this.world = world;
+  }
 
   /** Takes a replica that was found on a disk. */
   void offer(Replica found) {

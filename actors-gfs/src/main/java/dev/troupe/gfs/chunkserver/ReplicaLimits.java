@@ -5,7 +5,14 @@ import dev.troupe.gfs.GfsMessage.ReplicaSpace;
 import java.util.Locale;
 
 /** Bounds the number of a chunkserver's replicas, each of which takes heap and inodes. */
-record ReplicaLimits(World world, ReplicaCopies copies) {
+final class ReplicaLimits {
+  private final World world;
+  private final ReplicaCopies copies;
+
+  ReplicaLimits(World world, ReplicaCopies copies) {
+    this.world = world;
+    this.copies = copies;
+  }
 
   /** The disk for a new replica; null if there is no space for it. */
   ChunkDisk choose(long handle, long bytes) {

@@ -15,7 +15,7 @@ import dev.troupe.net.LentBytes;
 import java.util.function.Function;
 
 /** Answers those who read a replica: clients, and chunkservers that copy it. */
-record ReplicaReads(World world) {
+final class ReplicaReads {
 
   /** What the disk has given; only one of the three is not null. */
   private record Result(LocalReplica local, Unverified unverified, Found verified) {
@@ -24,6 +24,12 @@ record ReplicaReads(World world) {
         unverified.inFile().close();
       }
     }
+  }
+
+  private final World world;
+
+  ReplicaReads(World world) {
+    this.world = world;
   }
 
   void read(Read read) {

@@ -13,7 +13,13 @@ import java.util.List;
 /**
  * The flow of data along the chain, and that of control from primary to secondaries (§3.1, §3.2).
  */
-record ReplicaWrites(World world) {
+final class ReplicaWrites {
+
+  private final World world;
+
+  ReplicaWrites(World world) {
+    this.world = world;
+  }
 
   void push(Push push) {
     if (!push.chain().isEmpty()) {

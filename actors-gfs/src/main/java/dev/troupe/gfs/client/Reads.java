@@ -23,7 +23,12 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** The calls of {@link Gfs} that read files, in pieces of which a few are under way. */
-public record Reads(Asks client) {
+public final class Reads {
+  private final Asks client;
+
+  public Reads(Asks client) {
+    this.client = client;
+  }
 
   /** How many bytes a chunk has; the master does not know it of one that records go into. */
   public CompletionStage<Long> end(String path, FileStatus file, int chunk) {

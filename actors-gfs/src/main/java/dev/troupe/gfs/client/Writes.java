@@ -17,7 +17,12 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 
 /** The sinks of {@link Gfs}: each is one {@link WriteSession}, with a window of pieces. */
-public record Writes(Asks client) implements ObjectClient.Calls {
+public final class Writes implements ObjectClient.Calls {
+  private final Asks client;
+
+  public Writes(Asks client) {
+    this.client = client;
+  }
 
   public Sink<ByteString, CompletionStage<FileStatus>> sink(LongFunction<GfsClient.Command> begin) {
     return Sink.fromMaterializer(

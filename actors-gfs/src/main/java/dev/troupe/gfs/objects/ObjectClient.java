@@ -32,11 +32,8 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * The {@link ObjectStore} of one client: writes a draft, and has the master judge and publish it.
- *
- * @param renewal how often the master hears that an object is still being read
  */
-public record ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Duration renewal)
-    implements ObjectStore {
+public final class ObjectClient implements ObjectStore {
   /** The calls of GFS' client that {@code Gfs} does not show. */
   public interface Calls {
     /** Asks until the master answers; a refusal fails with a {@link GfsException}. */
@@ -63,6 +60,21 @@ public record ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Du
     Target(ObjectKey key, Condition condition, Supplier<ObjectMetadata> metadata) {
       this(key, condition, metadata, List.of(), "");
     }
+  }
+
+  private final ActorSystem<?> system;
+  private final Reader reader;
+  private final Calls calls;
+  private final Duration renewal;
+
+  /**
+   * @param renewal how often the master hears that an object is still being read
+   */
+  public ObjectClient(ActorSystem<?> system, Reader reader, Calls calls, Duration renewal) {
+    this.system = system;
+    this.reader = reader;
+    this.calls = calls;
+    this.renewal = renewal;
   }
 
   @Override

@@ -13,7 +13,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** The names in GFS. The length of a file of records is only that of its full chunks. */
-public record GfsTree(Gfs gfs) implements FileTree {
+public final class GfsTree implements FileTree {
+
+  private final Gfs gfs;
+
+  public GfsTree(Gfs gfs) {
+    this.gfs = gfs;
+  }
 
   /** Watches these paths and patterns. What is wrong with one is left to whoever lists it. */
   public static CommitWatch watch(Gfs gfs, List<String> inputs) {

@@ -18,7 +18,13 @@ import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.apache.pekko.util.ByteString;
 
 /** Lets what blocks on the disk run where blocking is allowed. */
-public record LocalDisk(Executor io) {
+public final class LocalDisk {
+
+  private final Executor io;
+
+  public LocalDisk(Executor io) {
+    this.io = io;
+  }
 
   /** The stage fails with an {@link UncheckedIOException}. */
   public <T> CompletionStage<T> get(IOSupplier<T> work) {

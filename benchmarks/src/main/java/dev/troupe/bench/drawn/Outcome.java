@@ -8,11 +8,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a work writes, and how two such results are compared. */
-public record Outcome(Format format, List<Column> columns, boolean ordered) {
+public final class Outcome {
   private static final double ROUNDING = 1e-10;
 
-  public Outcome {
-    columns = List.copyOf(columns);
+  final Format format;
+  private final List<Column> columns;
+  private final boolean ordered;
+
+  Outcome(Format format, List<Column> columns, boolean ordered) {
+    this.format = format;
+    this.columns = List.copyOf(columns);
+    this.ordered = ordered;
   }
 
   /** DuckDB writes a file for each thread, which is faster, unless the order counts. */

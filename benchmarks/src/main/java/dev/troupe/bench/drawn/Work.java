@@ -58,7 +58,7 @@ public record Work(
     troupe.add(OUTPUT);
     spark.add(outcome.sparkWriter(query));
     duckDb.add(outcome.duckWriter(query));
-    String told = title + "; " + inputs.get(0) + " to " + outcome.format().sql;
+    String told = title + "; " + inputs.get(0) + " to " + outcome.format.sql;
     return new Work(told, inputs, false, files, troupe, spark, duckDb, outcome);
   }
 

@@ -9,12 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A volume of GlusterFS with three replicas and the default options, on loopback. */
-record Gluster(Path folder) {
+final class Gluster {
   /** GlusterFS refuses bricks at 127.0.0.1. */
   private static final String HOST = "127.1.1.1";
 
   private static final String VOLUME = "bench";
   private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private final Path folder;
+
+  Gluster(Path folder) {
+    this.folder = folder;
+  }
 
   static String version() throws IOException, InterruptedException {
     if (!System.getProperty("user.name").equals("root")) {

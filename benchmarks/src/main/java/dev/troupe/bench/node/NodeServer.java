@@ -16,12 +16,8 @@ import java.lang.management.MemoryUsage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/**
- * A node in its own JVM: it says what happens to it, answers, and ends when its input does.
- *
- * @param out to whom it says it
- */
-public record NodeServer(PrintStream out) {
+/** A node in its own JVM: it says what happens to it, answers, and ends when its input does. */
+public final class NodeServer {
 
   /** Asks for {@link Said.Standing}. */
   static final String STANDING = "standing";
@@ -30,6 +26,15 @@ public record NodeServer(PrintStream out) {
   static final String STANDING_COLLECTED = "standing collected";
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(20);
+
+  private final PrintStream out;
+
+  /**
+   * @param out to whom it says it
+   */
+  public NodeServer(PrintStream out) {
+    this.out = out;
+  }
 
   /** Runs until the end of {@code in}. */
   public void run(ReplicaPlace place, MachineKind machine, InputStream in) throws Exception {

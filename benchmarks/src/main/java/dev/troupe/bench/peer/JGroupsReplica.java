@@ -6,7 +6,15 @@ import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 
 /** A member of a jgroups-raft group. */
-record JGroupsReplica(JChannel channel, RaftHandle handle) implements Replica {
+final class JGroupsReplica implements Replica {
+
+  private final JChannel channel;
+  private final RaftHandle handle;
+
+  JGroupsReplica(JChannel channel, RaftHandle handle) {
+    this.channel = channel;
+    this.handle = handle;
+  }
 
   @Override
   public boolean leads() {

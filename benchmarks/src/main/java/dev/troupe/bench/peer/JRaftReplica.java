@@ -10,9 +10,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A member of a jraft group. */
-record JRaftReplica(RaftGroupService service, Node node, JRaftMachine machine) implements Replica {
+final class JRaftReplica implements Replica {
 
   private static final byte[] NO_CONTEXT = {};
+
+  private final RaftGroupService service;
+  private final Node node;
+  private final JRaftMachine machine;
+
+  JRaftReplica(RaftGroupService service, Node node, JRaftMachine machine) {
+    this.service = service;
+    this.node = node;
+    this.machine = machine;
+  }
 
   @Override
   public boolean leads() {

@@ -4,7 +4,13 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 
 /** The way back of a command's outcome. jraft itself calls {@link #run} only when it failed. */
-record JRaftWrite(Request request) implements Closure {
+final class JRaftWrite implements Closure {
+
+  private final Request request;
+
+  JRaftWrite(Request request) {
+    this.request = request;
+  }
 
   /** It was executed. */
   void answer(byte[] answer) {

@@ -15,10 +15,20 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** A server of an ensemble, as its main class runs it, and a client of it in the same JVM. */
-record ZooKeeperReplica(QuorumPeer server, Thread main, ZooKeeperClient client) implements Replica {
+final class ZooKeeperReplica implements Replica {
 
   private static final long START_SECONDS = 50;
   private static final long STOP_MILLIS = 20_000;
+
+  private final QuorumPeer server;
+  private final Thread main;
+  private final ZooKeeperClient client;
+
+  private ZooKeeperReplica(QuorumPeer server, Thread main, ZooKeeperClient client) {
+    this.server = server;
+    this.main = main;
+    this.client = client;
+  }
 
   /**
    * Returns when it has begun to look for a leader.

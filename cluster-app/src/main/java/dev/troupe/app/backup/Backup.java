@@ -20,16 +20,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Copies one state of the store into a file, page by page, while clients go on writing.
- *
- * @param store answers a command that changes nothing
- */
-public record Backup(Function<String[], Object> store, Screen screen) {
+/** Copies one state of the store into a file, page by page, while clients go on writing. */
+public final class Backup {
 
   private static final int ATTEMPTS = 5;
 
   private record Page(Header of, long next, long keys, byte[] records) {}
+
+  private final Function<String[], Object> store;
+  private final Screen screen;
+
+  /**
+   * @param store answers a command that changes nothing
+   */
+  public Backup(Function<String[], Object> store, Screen screen) {
+    this.store = store;
+    this.screen = screen;
+  }
 
   /** Replaces the file once the whole backup is on disk; only its owner may read it. */
   public Header to(Path file) throws IOException {

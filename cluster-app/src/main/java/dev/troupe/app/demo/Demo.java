@@ -20,13 +20,29 @@ import java.util.SortedMap;
  * The demonstration from the first node to the verdict: the words of a text are counted by
  * MapReduce over GFS, and then one by one in the replicated store, while nodes are killed.
  */
-public record Demo(
-    LocalCluster cluster, WordText text, int copies, int rounds, long seed, Screen screen) {
+public final class Demo {
 
   private static final Duration UP_LIMIT = Duration.ofMinutes(3);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
   private static final int SHOWN = 8;
   private static final int SHOWN_DIFFERENCES = 20;
+
+  private final LocalCluster cluster;
+  private final WordText text;
+  private final int copies;
+  private final int rounds;
+  private final long seed;
+  private final Screen screen;
+
+  private Demo(
+      LocalCluster cluster, WordText text, int copies, int rounds, long seed, Screen screen) {
+    this.cluster = cluster;
+    this.text = text;
+    this.copies = copies;
+    this.rounds = rounds;
+    this.seed = seed;
+    this.screen = screen;
+  }
 
   /**
    * @param cluster whose nodes are not up yet; the caller stops them

@@ -34,10 +34,8 @@ import org.apache.pekko.util.ByteString;
  * Counts the words of a text with MapReduce over GFS: the text goes into GFS, all nodes map and
  * reduce, and one node is killed in each of the two phases: first the one with the master and the
  * coordinator.
- *
- * @param rounds how often the text is written, one copy behind the other
  */
-record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) {
+final class JobCount {
 
   private static final String INPUT = "/demo/text";
   private static final String OUTPUT = "/demo/words";
@@ -49,6 +47,21 @@ record JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) 
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration TICK = Duration.ofMillis(50);
   private static final double MEGA = 1e6;
+
+  private final LocalCluster cluster;
+  private final WordText text;
+  private final int rounds;
+  private final Screen screen;
+
+  /**
+   * @param rounds how often the text is written, one copy behind the other
+   */
+  JobCount(LocalCluster cluster, WordText text, int rounds, Screen screen) {
+    this.cluster = cluster;
+    this.text = text;
+    this.rounds = rounds;
+    this.screen = screen;
+  }
 
   /** The result, as its files have it. */
   List<byte[]> run() {

@@ -15,11 +15,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Kills the leader's process, watches the election, and brings the dead node back. */
-record LeaderKill(LocalCluster cluster, Screen screen, Tally tally) {
+final class LeaderKill {
 
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(30);
   private static final Duration RETURN_LIMIT = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(50);
+
+  private final LocalCluster cluster;
+  private final Screen screen;
+  private final Tally tally;
+
+  LeaderKill(LocalCluster cluster, Screen screen, Tally tally) {
+    this.cluster = cluster;
+    this.screen = screen;
+    this.tally = tally;
+  }
 
   void run() {
     Place victim = awaitLeader("").place();

@@ -28,7 +28,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Brings files of GFS to this machine. */
-public record Download(GfsConnection connection) {
+public final class Download {
 
   /** One file to copy, or a folder to make. */
   public record Step(FileStatus from, Path to) {
@@ -41,12 +41,18 @@ public record Download(GfsConnection connection) {
   /** Longer than a client takes to give up one silent replica and read the next. */
   private static final Duration SILENCE = Duration.ofSeconds(7);
 
+  private final GfsConnection connection;
+
+  /** Downloads from this file system. */
+  public Download(GfsConnection connection) {
+    this.connection = connection;
+  }
+
   /**
    * What there is to do.
    *
    * @param target a folder that is there, or that ends with {@code /}, gets them by their names;
    *     else it is the new name of the only source
-   * @param targetIsCopy the target is the new name even if it is a folder
    */
   public List<Step> plan(
       List<String> sources, String target, boolean recursive, boolean targetIsCopy) {

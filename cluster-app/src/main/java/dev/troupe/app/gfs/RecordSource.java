@@ -13,17 +13,24 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.scaladsl.Framing.FramingException;
 import org.apache.pekko.util.ByteString;
 
-/**
- * Appends what is in files of this machine to a file of records.
- *
- * @param lines whether each line is a record, and not each file
- */
-public record RecordSource(GfsConnection connection, boolean lines) {
+/** Appends what is in files of this machine to a file of records. */
+public final class RecordSource {
 
   /** Records under way at once; the client puts those that wait together. */
   private static final int AT_ONCE = 256;
 
   private static final ByteString NEWLINE = ByteString.fromString("\n");
+
+  private final GfsConnection connection;
+  private final boolean lines;
+
+  /**
+   * @param lines whether each line is a record, and not each file
+   */
+  public RecordSource(GfsConnection connection, boolean lines) {
+    this.connection = connection;
+    this.lines = lines;
+  }
 
   /** Appends a file, or standard input; tells how many records that were. */
   public long append(String file, String path, Progress progress) {

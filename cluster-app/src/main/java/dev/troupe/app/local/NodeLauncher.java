@@ -14,12 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Starts the JVM of a node, in a session of its own where the system can.
- *
- * @param javaOptions options of the nodes' JVMs, separated by blanks; else the defaults
- */
-public record NodeLauncher(Optional<String> javaOptions) {
+/** Starts the JVM of a node, in a session of its own where the system can. */
+public final class NodeLauncher {
 
   /**
    * What a voter gets where memory is short: a small heap, and the collector that needs no
@@ -112,6 +108,15 @@ public record NodeLauncher(Optional<String> javaOptions) {
 
   private static final String HEAP = "-Xms%sm -Xmx%<sm -XX:+UseSerialGC";
   private static final Path SETSID = Path.of("/usr/bin/setsid");
+
+  private final Optional<String> javaOptions;
+
+  /**
+   * @param javaOptions options of the nodes' JVMs, separated by blanks; else the defaults
+   */
+  public NodeLauncher(Optional<String> javaOptions) {
+    this.javaOptions = javaOptions;
+  }
 
   /**
    * Starts a node whose configuration is written, and writes down its pid. The default heap follows

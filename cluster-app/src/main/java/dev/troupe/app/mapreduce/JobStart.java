@@ -30,11 +30,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Describes a job, brings its jars and side files into GFS, and has it run. */
-public record JobStart(JobClient client) {
+public final class JobStart {
+
+  private final JobClient client;
 
   /** Starts jobs of this cluster. */
   public JobStart(MapReduceConnection connection) {
     this(JobClient.of(connection));
+  }
+
+  /** The same. */
+  public JobStart(JobClient client) {
+    this.client = client;
   }
 
   /**

@@ -22,9 +22,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** The data of the page's tab Jobs. */
-public record JobsPanel(MapReduceNode node) {
+public final class JobsPanel {
 
   private static final int MAX_JOBS = 200;
+
+  private final MapReduceNode node;
+
+  private JobsPanel(MapReduceNode node) {
+    this.node = node;
+  }
 
   static Panel of(MapReduceNode node) {
     JobsPanel jobs = new JobsPanel(node);

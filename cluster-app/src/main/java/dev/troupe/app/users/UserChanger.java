@@ -25,12 +25,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** Commits one change, and then waits until it holds on the nodes. */
-record UserChanger(
-    ActorContext<UserProtocol> context,
-    TimerScheduler<UserProtocol> timers,
-    UserSetup setup,
-    CompletionStage<RaftRef> group,
-    ChangeUsers request) {
+final class UserChanger {
   private static final Duration RESEND = Duration.ofMillis(250);
   private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
@@ -46,6 +41,12 @@ record UserChanger(
 
   private record Replied(Supplier<Behavior<UserProtocol>> next) implements UserProtocol {}
 
+  private final ActorContext<UserProtocol> context;
+  private final TimerScheduler<UserProtocol> timers;
+  private final UserSetup setup;
+  private final CompletionStage<RaftRef> group;
+  private final ChangeUsers request;
+
   static Behavior<UserProtocol> create(
       UserSetup setup, CompletionStage<RaftRef> group, ChangeUsers request, boolean mayBeFirst) {
     return Behaviors.setup(
@@ -55,6 +56,19 @@ record UserChanger(
                   UserChanger changer = new UserChanger(context, timers, setup, group, request);
                   return mayBeFirst ? changer.preparing() : changer.committing();
                 }));
+  }
+
+  private UserChanger(
+      ActorContext<UserProtocol> context,
+      TimerScheduler<UserProtocol> timers,
+      UserSetup setup,
+      CompletionStage<RaftRef> group,
+      ChangeUsers request) {
+    this.context = context;
+    this.timers = timers;
+    this.setup = setup;
+    this.group = group;
+    this.request = request;
   }
 
   /** A node that missed the first user could not tell its cluster from one without users. */

@@ -13,8 +13,18 @@ import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.X509Util;
 
 /** Whether a command speaks TLS with ZooKeeper's port, as properties of ZooKeeper's client. */
-public record ZkTransport(String prefix, Optional<ClientTls> tls, Map<String, String> properties) {
+public final class ZkTransport {
   public static final ZkTransport PLAIN = of("--", false, null, null);
+
+  private final String prefix;
+  private final Optional<ClientTls> tls;
+  private final Map<String, String> properties;
+
+  private ZkTransport(String prefix, Optional<ClientTls> tls, Map<String, String> properties) {
+    this.prefix = prefix;
+    this.tls = tls;
+    this.properties = properties;
+  }
 
   /**
    * Reads the files, and ends the command if one cannot be used.

@@ -42,8 +42,7 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  * role, and 414 for an address over 2,048 characters. 403 means that the ACL hides the znode, or
  * that another site's page sent the request, and 503 that a restore has not ended.
  */
-public record TreeRoutes(ActorSystem<?> system, Optional<ZooKeeperMember> member, boolean page)
-    implements NodeService.Route {
+public final class TreeRoutes implements NodeService.Route {
   static final String PAGE = "/tree";
   private static final String JSON = "/tree.json";
 
@@ -56,6 +55,16 @@ public record TreeRoutes(ActorSystem<?> system, Optional<ZooKeeperMember> member
                   + "base-uri 'none'; frame-ancestors 'none'"),
           RawHeader.create("X-Content-Type-Options", "nosniff"),
           RawHeader.create("Cache-Control", "no-store"));
+
+  private final ActorSystem<?> system;
+  private final Optional<ZooKeeperMember> member;
+  private final boolean page;
+
+  private TreeRoutes(ActorSystem<?> system, Optional<ZooKeeperMember> member, boolean page) {
+    this.system = system;
+    this.member = member;
+    this.page = page;
+  }
 
   /**
    * Both routes.

@@ -20,18 +20,25 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Finds the codec of a declared type.
- *
- * @param where what is declared with these types, for errors
- */
-record ValueCodecs(KryoTable table, String where) {
+/** Finds the codec of a declared type. */
+final class ValueCodecs {
 
   private static final Set<Class<?>> LISTS = Set.of(List.class, Collection.class);
   private static final Set<Class<?>> SORTED_SETS =
       Set.of(SortedSet.class, NavigableSet.class, TreeSet.class);
   private static final Set<Class<?>> SORTED_MAPS =
       Set.of(SortedMap.class, NavigableMap.class, TreeMap.class);
+
+  private final KryoTable table;
+  private final String where;
+
+  /**
+   * @param where what is declared with these types, for errors
+   */
+  ValueCodecs(KryoTable table, String where) {
+    this.table = table;
+    this.where = where;
+  }
 
   /**
    * The codec of a type, of which values may be null.

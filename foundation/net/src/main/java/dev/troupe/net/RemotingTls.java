@@ -21,10 +21,19 @@ import scala.reflect.ClassTag$;
  * TLS from the provider of engines that Pekko's remoting has. So a lane takes exactly the peers
  * that Artery takes.
  */
-record RemotingTls(SSLEngineProvider engines, Executor handshakes, LaneSettings.Listen self)
-    implements ConnectionTls {
+final class RemotingTls implements ConnectionTls {
 
   private static final String ARTERY = "pekko.remote.artery.";
+
+  private final SSLEngineProvider engines;
+  private final Executor handshakes;
+  private final LaneSettings.Listen self;
+
+  private RemotingTls(SSLEngineProvider engines, Executor handshakes, LaneSettings.Listen self) {
+    this.engines = engines;
+    this.handshakes = handshakes;
+    this.self = self;
+  }
 
   /**
    * Empty if the system's remoting has no TLS.

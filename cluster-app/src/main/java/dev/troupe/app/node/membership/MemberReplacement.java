@@ -19,12 +19,24 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Carries out one step of {@link ReplacementRules} for each request. */
-public record MemberReplacement(
-    ActorSystem<?> system,
-    MemberRemoval removal,
-    Retirement retirement,
-    Supplier<CompletionStage<ClusterView>> cluster) {
+public final class MemberReplacement {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
+
+  private final ActorSystem<?> system;
+  private final MemberRemoval removal;
+  private final Retirement retirement;
+  private final Supplier<CompletionStage<ClusterView>> cluster;
+
+  MemberReplacement(
+      ActorSystem<?> system,
+      MemberRemoval removal,
+      Retirement retirement,
+      Supplier<CompletionStage<ClusterView>> cluster) {
+    this.system = system;
+    this.removal = removal;
+    this.retirement = retirement;
+    this.cluster = cluster;
+  }
 
   /** Answers with {@code stage}, {@code state}, {@code progress} and {@code successor}. */
   public CompletionStage<ObjectNode> advance(String old, String address) {

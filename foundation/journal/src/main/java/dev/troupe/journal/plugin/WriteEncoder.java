@@ -17,7 +17,16 @@ import org.apache.pekko.persistence.journal.Tagged;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Makes of one atomic write the operations that store it: its events, then their index entries. */
-record WriteEncoder(EventCodec codec, long mostBytes, String setting) {
+final class WriteEncoder {
+  private final EventCodec codec;
+  private final long mostBytes;
+  private final String setting;
+
+  WriteEncoder(EventCodec codec, long mostBytes, String setting) {
+    this.codec = codec;
+    this.mostBytes = mostBytes;
+    this.setting = setting;
+  }
 
   /** Throws if the write can never be stored. */
   List<Operation.Write> encode(AtomicWrite write, long skipped, long nowMillis) {

@@ -26,13 +26,28 @@ import java.util.function.Consumer;
  * One opening of the files: tables, write-ahead log and their housekeeper. After a failure it is
  * closed and another one is opened; the lock on the folder stays.
  */
-record Engine(
-    Path folder,
-    Tables tables,
-    Recent recent,
-    Events events,
-    WriteAhead log,
-    Housekeeper housekeeper) {
+final class Engine {
+  private final Path folder;
+  private final Tables tables;
+  private final Recent recent;
+  private final Events events;
+  private final WriteAhead log;
+  private final Housekeeper housekeeper;
+
+  private Engine(
+      Path folder,
+      Tables tables,
+      Recent recent,
+      Events events,
+      WriteAhead log,
+      Housekeeper housekeeper) {
+    this.folder = folder;
+    this.tables = tables;
+    this.recent = recent;
+    this.events = events;
+    this.log = log;
+    this.housekeeper = housekeeper;
+  }
 
   /**
    * Opens the files and reads the write-ahead log back.
@@ -100,6 +115,11 @@ record Engine(
     if (!tables.close()) {
       JournalLog.tablesHang(folder);
     }
+  }
+
+  /** What can be read. */
+  Events events() {
+    return events;
   }
 
   /**

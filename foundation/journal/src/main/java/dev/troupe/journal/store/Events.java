@@ -16,7 +16,16 @@ import java.util.List;
  * All that is durable, to be read by any thread: the tables, and what stands in the write-ahead
  * files alone.
  */
-record Events(Tables tables, Recent recent, Disk disk) {
+final class Events {
+  private final Tables tables;
+  private final Recent recent;
+  private final Disk disk;
+
+  Events(Tables tables, Recent recent, Disk disk) {
+    this.tables = tables;
+    this.recent = recent;
+    this.disk = disk;
+  }
 
   /** The highest sequence number ever stored for the id, deleted or not; 0 if none was. */
   long highest(byte[] id) {

@@ -17,9 +17,17 @@ import java.nio.file.Path;
  * Judges a data folder and leaves one that it refuses as it is. RocksDB, once it opens tables for
  * writing, deletes every file that its manifest does not name; so a folder has to pass here first.
  */
-record Inspection(JournalSettings settings, Disk disk) {
+final class Inspection {
   private static final String ADVICE =
       "Nothing in the folder was changed. Put the file back, or restore the whole folder from a copy";
+
+  private final JournalSettings settings;
+  private final Disk disk;
+
+  Inspection(JournalSettings settings, Disk disk) {
+    this.settings = settings;
+    this.disk = disk;
+  }
 
   /** Whether nothing was ever stored here; a crash during the first start leaves that, too. */
   boolean isEmpty() throws IOException {

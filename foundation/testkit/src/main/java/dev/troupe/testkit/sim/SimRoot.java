@@ -13,9 +13,19 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * The guardian of a simulated node. It waits for {@link Begin}, so that the user's code starts only
  * after the ActorSystem's own start, under the seed; then it becomes the user's root behaviour.
  */
-record SimRoot(Kernel kernel, Incarnation life, boolean mayFail) {
+final class SimRoot {
   /** Starts the user's root behaviour. */
   record Begin(Supplier<Behavior<?>> root) {}
+
+  private final Kernel kernel;
+  private final Incarnation life;
+  private final boolean mayFail;
+
+  SimRoot(Kernel kernel, Incarnation life, boolean mayFail) {
+    this.kernel = kernel;
+    this.life = life;
+    this.mayFail = mayFail;
+  }
 
   @SuppressWarnings("unchecked")
   Behavior<Object> behavior() {

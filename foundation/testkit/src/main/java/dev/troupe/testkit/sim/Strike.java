@@ -9,7 +9,16 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** Commits one fault of a {@link Nemesis}, and schedules its end; all from the event's chance. */
-record Strike(Sim sim, NemesisPlan plan, BiConsumer<Duration, Runnable> later) {
+final class Strike {
+  private final Sim sim;
+  private final NemesisPlan plan;
+  private final BiConsumer<Duration, Runnable> later;
+
+  Strike(Sim sim, NemesisPlan plan, BiConsumer<Duration, Runnable> later) {
+    this.sim = sim;
+    this.plan = plan;
+    this.later = later;
+  }
 
   Fault draw() {
     int left = random().nextInt(plan.faults().stream().mapToInt(plan::weightOf).sum());

@@ -18,9 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Aborts the uploads that have long had no new part. Every port does so; they need no leader. */
-public record UploadExpiry(Storage storage, Duration expiry) {
+public final class UploadExpiry {
   private static final Logger LOG = LoggerFactory.getLogger(UploadExpiry.class);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+  private final Storage storage;
+  private final Duration expiry;
+
+  public UploadExpiry(Storage storage, Duration expiry) {
+    this.storage = storage;
+    this.expiry = expiry;
+  }
 
   public Cancellable start() {
     Duration pause = Collections.min(List.of(expiry, LONGEST_PAUSE));

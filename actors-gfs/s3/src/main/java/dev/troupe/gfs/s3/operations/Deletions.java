@@ -21,7 +21,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** DeleteObject and DeleteObjects. */
-public record Deletions(Call call) {
+public final class Deletions {
   private static final int MAX_KEYS = 1000;
 
   /** So many share a write of the master's log. */
@@ -30,6 +30,12 @@ public record Deletions(Call call) {
   private record Deletion(ObjectName name, String version, Condition condition) {}
 
   private record Outcome(Deletion deletion, Optional<S3Failure> failure) {}
+
+  private final Call call;
+
+  public Deletions(Call call) {
+    this.call = call;
+  }
 
   public CompletionStage<HttpResponse> one() {
     return delete(call.name(), Preconditions.of(call.request()).ofChange())

@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.parquet.format.SchemaElement;
 
-/**
- * Applies a table's {@link ColumnMapping} to the schema of one file.
- *
- * @param finder makes the function that finds a stored node's field among those of one record
- */
-record MappedSchema(Function<List<Field>, Function<SchemaElement, Field>> finder) {
+/** Applies a table's {@link ColumnMapping} to the schema of one file. */
+final class MappedSchema {
+  /** Makes the function that finds a stored node's field among those of one record. */
+  private final Function<List<Field>, Function<SchemaElement, Field>> finder;
+
+  private MappedSchema(Function<List<Field>, Function<SchemaElement, Field>> finder) {
+    this.finder = finder;
+  }
 
   /** The schema with the table's names, and without the columns that the table has dropped. */
   static SchemaNode forReading(SchemaNode root, ColumnMapping mapping) throws IOException {
