@@ -40,7 +40,7 @@ class AuroraAndGuestsTest {
     Files.writeString(data.resolve("troupe.conf"), SETTINGS);
     Path program = Files.write(data.resolve("counter.wasm"), WasmLoader.counter());
     try (TestCluster cluster = new TestCluster(data, 3)) {
-      assertThat(cluster.up("--with", "aurora,vm").expect(0).out())
+      assertThat(cluster.executeUp("--with", "aurora,vm").expect(0).out())
           .contains("n1 sql at port " + cluster.node(1).at("/ports/sql"), "n3 hrana at port ");
       assertThat(cluster.processes())
           .hasSize(3)
@@ -54,7 +54,7 @@ class AuroraAndGuestsTest {
       cluster.execute("vm", "run", "" + program, "--port", "0").expect(0);
       assertThat(ask(cluster)).startsWith("count=1 ");
       cluster.down();
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       assertThat(cluster.execute("sql", "SELECT sum(column1) AS sum FROM t").expect(0).out())
           .isEqualTo("sum\n7\n(1 row)\n");
       assertThat(ask(cluster)).startsWith("count=2 ");

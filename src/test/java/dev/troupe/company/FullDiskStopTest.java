@@ -37,14 +37,14 @@ class FullDiskStopTest {
         TestCluster cluster = new TestCluster(disks.of(1), 1)) {
       Files.writeString(cluster.data().resolve("troupe.conf"), SETTINGS);
       Path space = cluster.place(1).data().resolve("vm/stop-room");
-      cluster.up().ok();
+      cluster.executeUp().ok();
       cluster.execute("vm", "run", "" + program, "--port", "0").ok();
       assertThat(ask(cluster)).startsWith("count=1 ");
       Await.until("room is kept", () -> space.toFile().length() > 2 << 20);
       disks.fill(1, "filler", 0);
       cluster.down();
       disks.delete(1, "filler");
-      cluster.up().ok();
+      cluster.executeUp().ok();
       assertThat(ask(cluster)).startsWith("count=2 ");
 
       // No kept room helps against a folder that is gone.
@@ -58,7 +58,7 @@ class FullDiskStopTest {
       assertThat(cluster.execute("status").expect(3).out()).contains("the node's stop waits");
       Files.move(away, vm);
       node.onExit().join();
-      cluster.up().ok();
+      cluster.executeUp().ok();
       assertThat(ask(cluster)).startsWith("count=3 ");
       cluster.down();
     }

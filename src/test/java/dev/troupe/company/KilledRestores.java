@@ -46,12 +46,13 @@ final class KilledRestores {
   private final String secret;
   private final Map<String, Object> expected;
 
-  KilledRestores(Path folder, int nodes) throws IOException {
+  /** With so many nodes to restore into, and so many files in each file system. */
+  KilledRestores(Path folder, int nodes, int files) throws IOException {
     this.folder = folder;
     this.nodes = nodes;
     this.backup = folder.resolve("backup").toString();
     try (TestCluster old = start("old", 1)) {
-      fill(old);
+      fill(old, files);
       secret = old.execute("users", "add", "ann", "--admin").ok().out().strip().split(":", 2)[1];
       old.execute("backup", "--all", backup).ok();
       old.execute("backup", "--only", "zookeeper", backup + "-other").ok();
@@ -69,7 +70,7 @@ final class KilledRestores {
         """);
     TestCluster cluster = new TestCluster(data, count);
     try {
-      cluster.up().ok();
+      cluster.executeUp().ok();
       return cluster;
     } catch (AssertionError e) {
       cluster.close();
@@ -77,10 +78,10 @@ final class KilledRestores {
     }
   }
 
-  private void fill(TestCluster cluster) throws IOException {
+  private void fill(TestCluster cluster, int files) throws IOException {
     Path tree = folder.resolve("tree");
     Random random = new Random(1);
-    for (int i = 0; i < 60; i++) {
+    for (int i = 0; i < files; i++) {
       byte[] bytes = new byte[1 + random.nextInt(300_000)];
       random.nextBytes(bytes);
       Files.write(Files.createDirectories(tree.resolve("d" + i % 7)).resolve("f" + i), bytes);
@@ -172,7 +173,7 @@ final class KilledRestores {
             isUnfinished ? "unfinished" : "had ended");
         if (isUnfinished && i == moments.length - 1) {
           cluster.kill(IntStream.rangeClosed(1, nodes).toArray());
-          cluster.up().ok();
+          cluster.executeUp().ok();
         }
         if (isUnfinished) {
           everybodyHears(cluster);

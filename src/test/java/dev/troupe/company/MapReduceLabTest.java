@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -60,7 +62,7 @@ class MapReduceLabTest {
         troupe.mapreduce { slots = 1, slow-least = 60s }
         """);
     cluster = new TestCluster(data, 3);
-    cluster.up().expect(0);
+    cluster.executeUp().expect(0);
     jar = jarOf(folder.resolve("lab.jar"), "dev/troupe/company/lab");
     texts = Files.createDirectories(folder.resolve("texts"));
     Random random = new Random(1);
@@ -205,12 +207,13 @@ class MapReduceLabTest {
   @Test
   void crash() throws Exception {
     long before = begun(cluster.node(2));
-    Cli.Running job =
-        cluster.start(command(Crashing.class, "-Djob.attempts=100", "-Djob.silence-seconds=1"));
+    String[] words = command(Crashing.class, "-Djob.attempts=100", "-Djob.silence-seconds=1");
+    CompletableFuture<Cli.Outcome> job =
+        CompletableFuture.supplyAsync(() -> cluster.execute(words));
     cluster.await("n2 has a task", status -> begun(status.at("/nodes/1")) > before);
-    TestCluster.signal("KILL", cluster.pid(2));
-    cluster.up().expect(0);
-    job.await().expect(0);
+    cluster.kill(2);
+    cluster.executeUp().expect(0);
+    job.get(Cli.LIMIT.toSeconds(), TimeUnit.SECONDS).expect(0);
     assertThat(result("/" + Crashing.class.getSimpleName()))
         .isEqualTo(sequentially(new WordCount()));
   }

@@ -84,7 +84,7 @@ class OtherAccountTest {
     Files.writeString(data.resolve("troupe.conf"), SETTINGS);
     Path guest = Files.write(data.resolve("counter.wasm"), WasmLoader.counter());
     try (TestCluster cluster = new TestCluster(data, 1)) {
-      cluster.up("--with", "craq,aurora,s3,vm").ok();
+      cluster.executeUp("--with", "craq,aurora,s3,vm").ok();
       cluster.execute("vm", "run", "" + guest, "--port", "0").ok();
       Map<String, Integer> ports = listeningPorts(cluster);
       assertThat(ports).containsKeys("redis", "http", "cluster", "data", "monitoring", "guest");
@@ -105,7 +105,7 @@ class OtherAccountTest {
       assertLoginsCount(ports, secret.substring("ann:".length()));
 
       cluster.execute("users", "remove", "ann", "--open").ok();
-      cluster.up("--open").ok();
+      cluster.executeUp("--open").ok();
       for (String name : List.of("redis", "http", "zookeeper", "webhdfs", "sql")) {
         assertAnswer(
             Map.entry(name, ports.get(name)), Probe.of(name).request(), Probe.of(name).served());

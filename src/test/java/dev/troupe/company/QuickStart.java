@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDB;
@@ -137,6 +139,22 @@ public final class QuickStart {
     return command;
   }
 
+  /**
+   * Executes a command that starts nodes. They inherit the class path and the archive that this
+   * JVM's properties name, so for that time these are the product's.
+   */
+  static synchronized <T> T asLauncher(Supplier<T> command) {
+    String product = classPath();
+    String own = System.setProperty("java.class.path", product);
+    System.setProperty("troupe.classes", archive().toString());
+    try {
+      return command.get();
+    } finally {
+      System.setProperty("java.class.path", own);
+      System.clearProperty("troupe.classes");
+    }
+  }
+
   private static Path unpackTheEngine(Path folder) throws IOException {
     Path library = folder.resolve(System.mapLibraryName("rocksdbjni"));
     try (InputStream packed =
@@ -181,6 +199,8 @@ public final class QuickStart {
         out.closeEntry();
       }
     }
-    return jar;
+    // A jar with another date would need another archive.
+    long newest = files.stream().mapToLong(one -> one.toFile().lastModified()).max().orElse(0);
+    return Files.setLastModifiedTime(jar, FileTime.fromMillis(newest));
   }
 }

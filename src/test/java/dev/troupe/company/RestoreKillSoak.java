@@ -23,7 +23,7 @@ class RestoreKillSoak {
   void everyKilledRestoreIsKnownAndCanBeFinished(@TempDir Path folder) throws IOException {
     System.out.println("-Dsoak.seed=" + SEED);
     Random random = new Random(SEED);
-    KilledRestores restores = new KilledRestores(folder, 3);
+    KilledRestores restores = new KilledRestores(folder, 3, 60);
     for (int cluster = 0; cluster < CLUSTERS; cluster++) {
       restores.intoNewCluster(
           "new" + cluster,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreKillTest {
   @Test
   void aKilledRestoreIsKnownAfterARestartAndCanBeFinished(@TempDir Path folder) throws IOException {
-    KilledRestores restores = new KilledRestores(folder, 1);
+    KilledRestores restores = new KilledRestores(folder, 1, 10);
     restores.intoNewCluster("new", new KilledRestores.Moment(KilledRestores.BEFORE_STORE, 0));
   }
 }

@@ -16,7 +16,7 @@ final class SharedNode implements AutoCloseable {
   private SharedNode() throws IOException {
     cluster = new TestCluster(Files.createTempDirectory("shared-node-"), 1);
     try {
-      cluster.withRoles("store", "gfs", "mapreduce").up("--with", "s3").expect(0);
+      cluster.withRoles("store", "gfs", "mapreduce").executeUp("--with", "s3").expect(0);
     } catch (AssertionError failed) {
       cluster.close();
       throw failed;

@@ -116,7 +116,10 @@ public final class TestCluster implements AutoCloseable {
   public void kill(int... numbers) {
     for (int i : numbers) {
       LocalCluster.process(place(i)).orElseThrow().destroyForcibly();
-      Await.until("n" + i + " is gone", () -> !Disk.isLocked(place(i).lockFile()));
+      // The lock is free a moment before `up` would miss the process.
+      Await.until(
+          "n" + i + " is gone",
+          () -> !Disk.isLocked(place(i).lockFile()) && LocalCluster.process(place(i)).isEmpty());
     }
   }
 
@@ -157,10 +160,20 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public Outcome up(String... more) {
+    return run(wordsOfUp(more));
+  }
+
+  /** The same in this JVM, for tests in which only the nodes' processes matter. */
+  public Outcome executeUp(String... more) {
+    String[] words = wordsOfUp(more);
+    return QuickStart.asLauncher(() -> execute(words));
+  }
+
+  private String[] wordsOfUp(String... more) {
     List<String> all = new ArrayList<>(List.of("up", "--detach", "--nodes", "" + nodes));
     all.add("--java-options=" + javaOptions());
     all.addAll(List.of(more));
-    return run(all.toArray(String[]::new));
+    return all.toArray(String[]::new);
   }
 
   /** What {@code status --json} prints. */

@@ -37,7 +37,7 @@ class ThreeNodesTest {
 
   @BeforeEach
   void everythingIsServed() {
-    assertThat(cluster.up().expect(0).out()).contains(cluster.place(1).page());
+    assertThat(cluster.executeUp().expect(0).out()).contains(cluster.place(1).page());
     cluster.await("all nodes up and caught up", TestCluster::isWhole);
     cluster.execute("status").expect(0);
   }
@@ -67,7 +67,7 @@ class ThreeNodesTest {
 
   @Test
   void aKilledLeaderIsReplacedAndOnlyItIsStartedAgain() {
-    cluster.run("kv", "put", "before", "the kill").expect(0);
+    cluster.execute("kv", "put", "before", "the kill").expect(0);
     JsonNode before = cluster.await("whole", TestCluster::isWhole);
     int victim = TestCluster.leader(before);
     TestCluster.signal("KILL", before.at("/nodes/" + (victim - 1) + "/pid").asLong());
@@ -93,13 +93,13 @@ class ThreeNodesTest {
 
   @Test
   void twoOfThreeKilledAndStartedAgainLoseNothing() {
-    cluster.run("kv", "put", "kept", "through it").expect(0);
+    cluster.execute("kv", "put", "kept", "through it").expect(0);
     TestCluster.signal("KILL", cluster.pid(2));
     TestCluster.signal("KILL", cluster.pid(3));
     cluster.await("n1 does not lead", ThreeNodesTest::firstDoesNotLead);
     cluster.execute("status").expect(3);
     cluster.run("kv", "get", "kept", "--timeout", "2").expect(3);
-    cluster.up().expect(0);
+    cluster.executeUp().expect(0);
     assertThat(cluster.run("kv", "get", "kept").expect(0).out()).isEqualTo("through it\n");
   }
 

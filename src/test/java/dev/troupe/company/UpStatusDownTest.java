@@ -84,7 +84,7 @@ class UpStatusDownTest {
   @Test
   void aDamagedJournalIsNamedAndNotServedFrom() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1).storeOnly()) {
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       cluster.execute("kv", "put", "key", "value".repeat(600)).expect(0);
       TestCluster.signal("KILL", cluster.pid(1));
       Path file = flipAByteOfTheFirstWrite();

@@ -21,7 +21,7 @@ class UpWithTest {
         data.resolve("troupe.conf"),
         "troupe.node.roles = [store, gfs]\ntroupe.craq { call-timeout = 60s, kept-free = 16 MiB }");
     try (TestCluster cluster = new TestCluster(data, 1)) {
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       assertThat(cluster.node(1).path("services").has("craq")).isFalse();
 
       String said = cluster.up("--with", "craq").expect(0).out();
@@ -33,11 +33,11 @@ class UpWithTest {
       assertThat(cluster.place(1).logFile()).content().contains("n1 serves");
       assertThat(cluster.processes()).noneMatch(node -> TestCluster.names(node, "HugeMethods"));
       long pid = cluster.pid(1);
-      cluster.up("--with", "craq").expect(0);
+      cluster.executeUp("--with", "craq").expect(0);
       assertThat(cluster.pid(1)).as("no second restart").isEqualTo(pid);
 
       cluster.kill(1);
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       try (MemcachedClient client = new MemcachedClient(cluster, 1)) {
         assertThat(client.get("session")).isEqualTo("kept");
       }

@@ -198,7 +198,7 @@ class GfsFaultsTest {
 
   @Test
   void nodesAreKilledAndFrozenWhileFilesAreWrittenReadAndAppendedTo() throws Exception {
-    Path large = file("large", 12 << 20);
+    Path large = file("large", 96 * CHUNK);
     Path lines = folder.resolve("lines");
     Files.write(lines, Stream.iterate(1, i -> i + 1).limit(300).map(i -> "line " + i).toList());
     int master = master();

@@ -47,7 +47,7 @@ class StoredDataTest {
     List<Subject> subjects = Subject.of(format);
     try (TestCluster cluster = new TestCluster(top.resolve("data"), 1)) {
       Node node = unpack(format, cluster);
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       check(node, subjects, EARLY, LATE);
       for (Subject subject : subjects) {
         subject.checkAfterKill(node);
@@ -56,7 +56,7 @@ class StoredDataTest {
         subject.write(node, TODAY);
       }
       cluster.kill(1);
-      cluster.up().expect(0);
+      cluster.executeUp().expect(0);
       check(node, subjects, EARLY, LATE, TODAY);
       assertThat(node.json("status").at("/nodes/0/build/format").asInt())
           .as("today's format; each earlier one needs an archive")
@@ -71,25 +71,13 @@ class StoredDataTest {
         Subject.of(format).stream().filter(subject -> subject.isInBackups(format)).toList();
     try (TestCluster cluster = new TestCluster(top.resolve("new"), 1)) {
       Node node = unpack(format, cluster);
-      cluster.withRoles(rolesInBackups(format)).up().expect(0);
+      cluster.executeUp(node.addedRoles().toArray(String[]::new)).expect(0);
       node.troupe("restore", top.resolve(format == 2 ? "backup/store" : "backup/all"));
       if (Files.exists(top.resolve("backup/zookeeper"))) {
         node.troupe("zk", "restore", top.resolve("backup/zookeeper"));
       }
       check(node, subjects, EARLY);
     }
-  }
-
-  /** The roles that the checks need: no backup has jobs, guests or decisions. */
-  private static String[] rolesInBackups(int format) {
-    String roles =
-        switch (format) {
-          case 2 -> "store zookeeper";
-          case 3 -> "store gfs frangipani zookeeper craq aurora";
-          case 4 -> "store gfs frangipani zookeeper craq aurora s3";
-          default -> "store gfs frangipani zookeeper craq aurora s3 mapreduce";
-        };
-    return roles.split(" ", -1);
   }
 
   @ParameterizedTest(name = "format {0}")
