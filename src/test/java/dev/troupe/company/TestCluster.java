@@ -116,10 +116,7 @@ public final class TestCluster implements AutoCloseable {
   public void kill(int... numbers) {
     for (int i : numbers) {
       LocalCluster.process(place(i)).orElseThrow().destroyForcibly();
-      // The lock is free a moment before `up` would miss the process.
-      Await.until(
-          "n" + i + " is gone",
-          () -> !Disk.isLocked(place(i).lockFile()) && LocalCluster.process(place(i)).isEmpty());
+      Await.until("n" + i + " is gone", () -> !Disk.isLocked(place(i).lockFile()));
     }
   }
 

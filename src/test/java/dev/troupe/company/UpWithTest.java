@@ -36,7 +36,7 @@ class UpWithTest {
       cluster.executeUp("--with", "craq").expect(0);
       assertThat(cluster.pid(1)).as("no second restart").isEqualTo(pid);
 
-      cluster.kill(1);
+      ProcessHandle.of(pid).orElseThrow().destroyForcibly(); // `up` comes while the process lingers
       cluster.executeUp().expect(0);
       try (MemcachedClient client = new MemcachedClient(cluster, 1)) {
         assertThat(client.get("session")).isEqualTo("kept");

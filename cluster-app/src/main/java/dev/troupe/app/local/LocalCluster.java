@@ -6,6 +6,7 @@ import dev.troupe.app.disk.Disk;
 import dev.troupe.app.place.Place;
 import dev.troupe.app.place.Ports;
 import dev.troupe.app.process.PidFile;
+import dev.troupe.app.process.Processes;
 import dev.troupe.app.process.Waits;
 import dev.troupe.app.status.ClusterFile;
 import dev.troupe.app.status.ClusterView;
@@ -80,6 +81,7 @@ public final class LocalCluster {
     if (over) {
       throw CommandFailure.failed("the cluster is being stopped, so no node was started");
     }
+    Processes.awaitKilled(places.stream().flatMap(place -> process(place).stream()).toList());
     List<Place> missing = places.stream().filter(place -> process(place).isEmpty()).toList();
     missing.stream().filter(cluster.later().added()::contains).forEach(NodeFile::requireSameData);
     for (Place place : missing) {

@@ -1,6 +1,8 @@
 package dev.troupe.app.process;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,11 @@ public final class Processes {
   /** The index of {@code num_threads} among a process's fields. */
   private static final int THREADS = 17;
 
+  /** Begins the line of a process's status that has a bit for each pending signal. */
+  private static final String PENDING = "ShdPnd:";
+
+  private static final long SIGKILL = 1L << 8;
+
   private Processes() {}
 
   /** True unless the process has ended; one that waits to be reaped by its parent has ended. */
@@ -30,6 +37,22 @@ public final class Processes {
       return fields[0].equals("Z") && Integer.parseInt(fields[THREADS]) <= 1;
     } catch (IOException e) {
       return false; // not Linux, or gone: isAlive() has the word
+    }
+  }
+
+  /** Waits for those that have got SIGKILL: they linger while the system frees their memory. */
+  public static void awaitKilled(List<ProcessHandle> processes) {
+    awaitEnd(processes.stream().filter(Processes::isKilled).toList(), KILL_LIMIT);
+  }
+
+  private static boolean isKilled(ProcessHandle process) {
+    try {
+      return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
+          .filter(line -> line.startsWith(PENDING))
+          .map(line -> Long.parseUnsignedLong(line.substring(PENDING.length()).strip(), 16))
+          .anyMatch(signals -> (signals & SIGKILL) != 0);
+    } catch (IOException e) {
+      return false; // not Linux, or gone
     }
   }
 
