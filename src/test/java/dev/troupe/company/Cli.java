@@ -113,7 +113,8 @@ public final class Cli {
     List<String> command =
         QuickStart.java(
             repeats ? "-XX:CompileThresholdScaling=1" : QuickStart.LATE_COMPILER,
-            "-Dtroupe.classes=" + QuickStart.archive(), "-Djava.io.tmpdir=" + temporary);
+            "-Dtroupe.classes=" + QuickStart.archive(),
+            "-Djava.io.tmpdir=" + temporary);
     command.addAll(List.of(arguments));
     return start(new ProcessBuilder(command));
   }

@@ -42,7 +42,9 @@ class NightlyJobTest {
     TestCluster node = NODE.get().cluster;
     String s3 = node.status().at("/nodes/0/ports/s3").asText();
     String java =
-        QuickStart.java(QuickStart.LATE_COMPILER).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+        QuickStart.java(QuickStart.LATE_COMPILER).stream()
+            .map(word -> "'" + word + "'")
+            .collect(Collectors.joining(" "));
     Path troupe = folder.resolve("troupe");
     Files.writeString(
         troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data '" + node.data() + "' >&2\n");

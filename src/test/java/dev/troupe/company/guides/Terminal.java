@@ -81,7 +81,12 @@ final class Terminal {
         esac
         exec '%3$s' $options %4$s "$@"
         """
-            .formatted(ofNodes, basePort, java.get(0), quoted(java.stream().skip(1)), QuickStart.LATE_COMPILER);
+            .formatted(
+                ofNodes,
+                basePort,
+                java.get(0),
+                quoted(java.stream().skip(1)),
+                QuickStart.LATE_COMPILER);
     Path troupe = Files.writeString(start().resolve("troupe"), script);
     assertThat(troupe.toFile().setExecutable(true)).isTrue();
     return troupe;

@@ -26,6 +26,7 @@ class CoherenceTest extends Scene {
   CoherenceTest() {
     super(oneServer());
   }
+
   @Test
   void workOnOwnFilesSendsNoMessageOnceCached() {
     Runnable work =

@@ -28,6 +28,7 @@ class FsckTest extends Scene {
   FsckTest() {
     super(oneServer());
   }
+
   @BeforeEach
   void makeFiles() {
     on("w1", fs -> fs.mkdir("/d", 0755).thenCompose(made -> fs.mkdir("/d/sub", 0755)));

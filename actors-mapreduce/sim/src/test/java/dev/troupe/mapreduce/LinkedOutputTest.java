@@ -64,7 +64,8 @@ class LinkedOutputTest {
 
   @Test
   void whenALaterLinkFailsTheRestIsFetched() {
-    Outcome blocked = run(disks, MapReduceWorld.ONE_MACHINE, LinkedOutputTest::takeNamesOfLaterLinks);
+    Outcome blocked =
+        run(disks, MapReduceWorld.ONE_MACHINE, LinkedOutputTest::takeNamesOfLaterLinks);
 
     assertThat(blocked.parts()).isEqualTo(linked.parts());
     assertThat(blocked.shuffled()).isGreaterThan(3 * linked.shuffled());

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The labs' generic run: two rounds in which clients append to a key each and read it, or use
- * keys at random, while servers are parted and crash; then every key must hold what its client
- * appended, in order, and all together must be linearizable.
+ * The labs' generic run: two rounds in which clients append to a key each and read it, or use keys
+ * at random, while servers are parted and crash; then every key must hold what its client appended,
+ * in order, and all together must be linearizable.
  */
 record KvRun(
     int servers,

@@ -1,6 +1,5 @@
 package dev.troupe.bench.cli;
 
-
 /** How much may be asked for. */
 final class Bounds {
 

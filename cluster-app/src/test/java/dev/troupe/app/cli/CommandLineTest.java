@@ -38,9 +38,7 @@ class CommandLineTest {
   }
 
   private int run(CommandLine line, String... args) {
-    return line.setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .execute(args);
+    return line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)).execute(args);
   }
 
   /** Every command by the words that call it, with those below other commands. */

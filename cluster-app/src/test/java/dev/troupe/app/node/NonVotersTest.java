@@ -137,7 +137,8 @@ class NonVotersTest {
     nodes.stop(0);
     nodes.start(0);
     Unhurried.until(() -> status(0, "/cluster/self").asText().equals("Up"));
-    Unhurried.until(() -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
+    Unhurried.until(
+        () -> status(0, "/cluster/members").size() == 4 && nodes.anyLeader().isPresent());
     assertThat(troupe(3, "status")).containsPattern("w2 .* unreachable");
     JsonNode members = Json.MAPPER.readTree(troupe(0, "members --json"));
     assertThat(members.path("nonVoters").fieldNames()).toIterable().containsExactly("w1", "w2");
@@ -145,7 +146,8 @@ class NonVotersTest {
 
     assertThat(troupe(0, "members remove w2")).contains("may be switched off");
     assertThat(troupe(0, "members remove w1")).contains("may be switched off");
-    Unhurried.until(() -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
+    Unhurried.until(
+        () -> status(3, "/services/cluster/problem").asText().contains("w1 was removed"));
     awaitWell(3);
     assertWhole(original);
 

@@ -35,7 +35,8 @@ class RolesTest {
   @Test
   void aNodeWithoutTheStoreIsAWorkingNode() throws Exception {
     Files.writeString(
-        folder.resolve(NodeConfigWriter.COMMON_FILE), "troupe.node { roles = [store, gfs], members.n3.roles = [gfs] }");
+        folder.resolve(NodeConfigWriter.COMMON_FILE),
+        "troupe.node { roles = [store, gfs], members.n3.roles = [gfs] }");
     nodes = new NodesInThisJvm(folder, 3, AllServices::start);
     nodes.remember();
     Unhurried.until(() -> status() == ExitCode.OK);

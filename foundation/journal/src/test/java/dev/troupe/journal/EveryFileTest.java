@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Harms each file and folder of a journal in turn, and starts on it three times, the last time
- * with a whole node. The table of what happened is left in {@code target/every-file-*.md}.
+ * Harms each file and folder of a journal in turn, and starts on it three times, the last time with
+ * a whole node. The table of what happened is left in {@code target/every-file-*.md}.
  */
 @Order(1)
 class EveryFileTest {

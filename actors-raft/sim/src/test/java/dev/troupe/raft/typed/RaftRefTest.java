@@ -158,7 +158,9 @@ class RaftRefTest {
             (count, it) -> {
               RaftEffect<Long, Long> effect = RaftEffect.of(count, count);
               for (int i = 0; i < it.factor(); i++) {
-                effect = effect.startSingleTimer("t" + i, new Add(1), Duration.ofMillis(1_000 + i * 3L / 2));
+                effect =
+                    effect.startSingleTimer(
+                        "t" + i, new Add(1), Duration.ofMillis(1_000 + i * 3L / 2));
               }
               return effect;
             });

@@ -27,6 +27,7 @@ class CollectionsTest {
 
   /** The words of a form whose last letter stands for a number. */
   private static final Pattern DRAWN = Pattern.compile("e|\\[?n");
+
   private static final KvSettings LIMITS =
       new KvSettings(1 << 16, 1 << 20, 1 << 16, 1408 << 10, 16 << 20, Long.MAX_VALUE);
   private static final List<String> FORMS =

@@ -60,7 +60,8 @@ public class AdminPortTest {
 
   /** Runs the only node of a folder of {@code init} in this JVM, and waits until it is well. */
   public static NodeRuntime startNode(Path top) throws Exception {
-    Config config = NodesInThisJvm.CHEAPER.withFallback(NodeConfig.load(top.resolve("n1/node.conf")));
+    Config config =
+        NodesInThisJvm.CHEAPER.withFallback(NodeConfig.load(top.resolve("n1/node.conf")));
     CompletableFuture<Void> serves = new CompletableFuture<>();
     NodeRuntime node =
         new NodeRuntime(

@@ -58,7 +58,10 @@ class RemovalTest {
     shared = write("shared", 12 << 20); // Petal places each mebibyte by itself
     for (int replicas = 1; replicas <= 3; replicas++) {
       troupe(
-          0, "gfs put --chunk-size=" + CHUNK + " --replication=" + replicas, original, "/r" + replicas);
+          0,
+          "gfs put --chunk-size=" + CHUNK + " --replication=" + replicas,
+          original,
+          "/r" + replicas);
     }
     troupe(0, "fs put", shared, "/shared");
   }
@@ -113,7 +116,9 @@ class RemovalTest {
     for (String get : List.of("gfs get /r1", "gfs get /r2", "gfs get /r3", "fs get /shared")) {
       Path copy = here.resolve("copy");
       troupe(0, get, copy);
-      assertThat(Files.mismatch(copy, get.startsWith("fs") ? shared : original)).as(get).isEqualTo(-1);
+      assertThat(Files.mismatch(copy, get.startsWith("fs") ? shared : original))
+          .as(get)
+          .isEqualTo(-1);
       Files.delete(copy);
     }
   }
@@ -123,7 +128,8 @@ class RemovalTest {
   void aDeadNodeWithTheOnlyCopiesIsNotRemovedNorALiveOneThatTheMajorityNeeds() throws Exception {
     assertThat(troupe(0, "gfs locations /r1")).contains("n3");
     nodes.stop(2);
-    Unhurried.until(() -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
+    Unhurried.until(
+        () -> run("members").text().contains("AWAY: n3") && nodes.anyLeader().isPresent());
     assertThat(troupe(1, "members remove n3 --timeout=10")).contains("n3 is not removed", "/r1");
     assertThat(troupe(3, "members remove n2 --timeout=2")).contains("no majority while n3");
     nodes.start(2);

@@ -45,7 +45,8 @@ class FsMountTest {
     String why = "needs /dev/fuse, fuse3 and python3: scripts/install-test-tools";
     assertThat(installed || !"true".equals(System.getenv("CI"))).as(why).isTrue();
     assumeTrue(installed, why);
-    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani], troupe.frangipani.lock.lease = 2 m");
+    NodesInThisJvm.configure(
+        data, "troupe.node.roles = [store, gfs, frangipani], troupe.frangipani.lock.lease = 2 m");
     nodes = new NodesInThisJvm(data, 1, AllServices::start);
     nodes.remember();
   }

@@ -69,7 +69,8 @@ class ForeignTimeTest {
   }
 
   /** Asks whenever it has no lease, and acts each 3 ms while it has one. */
-  private static Behavior<?> holder(SimNodeContext world, Ends ends, List<Act> acts, Set<String> acted) {
+  private static Behavior<?> holder(
+      SimNodeContext world, Ends ends, List<Act> acts, Set<String> acted) {
     Grant[] held = new Grant[1];
     long[] askedAt = new long[1];
     world.network().register("holder", grant -> held[0] = (Grant) grant);
