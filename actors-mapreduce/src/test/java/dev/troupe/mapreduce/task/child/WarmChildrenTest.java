@@ -145,10 +145,16 @@ class WarmChildrenTest {
     return run(id, TestJobs.of(mapper), Optional.of(jar)).counters();
   }
 
+  /** Judges one listing, as a starting process has no command line during each of its execs. */
   private long awaitAnother(long used) {
-    Await.until("a warm JVM", () -> jvms().stream().anyMatch(pid -> pid != used));
-    assertThat(jvms()).hasSize(1);
-    return jvms().get(0);
+    List<Long> seen =
+        Await.value(
+            "a warm JVM",
+            Await.LIMIT,
+            this::jvms,
+            all -> all.stream().anyMatch(pid -> pid != used));
+    assertThat(seen).hasSize(1);
+    return seen.get(0);
   }
 
   /** Not through the runner, which ends a job on another thread. */
