@@ -30,7 +30,7 @@ public final class CommandFailure extends RuntimeException {
     return new CommandFailure(ExitCode.USAGE, message);
   }
 
-  /** The same with the error behind it. */
+  /** Reports a mistake of the user, with the exception that showed it. */
   public static CommandFailure usage(String message, Throwable cause) {
     return new CommandFailure(ExitCode.USAGE, message, cause);
   }
@@ -40,7 +40,7 @@ public final class CommandFailure extends RuntimeException {
     return new CommandFailure(ExitCode.FAILED, message);
   }
 
-  /** The same with the error behind it. */
+  /** Reports that a command has not done its work, with the cause. */
   public static CommandFailure failed(String message, Throwable cause) {
     return new CommandFailure(ExitCode.FAILED, message, cause);
   }

@@ -59,7 +59,7 @@ public final class TextTable {
                 });
   }
 
-  /** Such as {@code 1 row} or {@code 1,200 rows}. */
+  /** Formats a count with its noun, as in {@code 1 row} or {@code 1,200 rows}. */
   public static String count(long number, String thing) {
     return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
   }

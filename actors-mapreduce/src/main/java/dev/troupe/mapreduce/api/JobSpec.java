@@ -66,7 +66,7 @@ public record JobSpec(
     return with(inputs, outputFolder, others);
   }
 
-  /** The same job with this parameter set. */
+  /** Copies the job, and sets this parameter in the copy. */
   @InternalApi
   public JobSpec withParameter(String parameter, String value) {
     Map<String, String> all = new TreeMap<>(parameters);

@@ -12,7 +12,7 @@ import java.util.List;
 /** The nodes of a measured cluster, on loopback or on machines of their own. */
 public abstract class Nodes {
 
-  /** How long a command that starts, finds or ends them may take. */
+  /** The time limit of a command that starts, finds or ends the nodes. */
   protected static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** The exit status of {@code status} while a service is not ready. */

@@ -91,7 +91,7 @@ public final class Report {
     return root;
   }
 
-  /** What each report begins with. */
+  /** Makes the fields that each report begins with. */
   static ObjectNode head(String benchmark, Instant at, Machine machine, Map<String, Object> plan) {
     ObjectNode root = JSON.createObjectNode();
     root.put("benchmark", benchmark);

@@ -47,7 +47,7 @@ record Window(Phase phase, long begin, long end) {
     return windows;
   }
 
-  /** How long each of those of a phase has lasted. */
+  /** Lists the durations of the windows of a phase. */
   static List<Double> seconds(List<Window> windows, Phase phase) {
     return windows.stream()
         .filter(each -> each.phase == phase)

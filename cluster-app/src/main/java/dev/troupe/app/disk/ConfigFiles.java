@@ -45,7 +45,7 @@ public final class ConfigFiles {
         : ConfigFactory.empty();
   }
 
-  /** What a file sets, if it is there, before the defaults of all modules. */
+  /** Reads a file, if it is there, and falls back on the defaults of all modules. */
   public static Config withDefaults(Path file) {
     return parseIfThere(file).withFallback(ConfigFactory.defaultReference()).resolve();
   }

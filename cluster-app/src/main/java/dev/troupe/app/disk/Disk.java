@@ -55,7 +55,7 @@ public final class Disk {
     return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
   }
 
-  /** What is in a folder, in no order; nothing if there is no such folder. */
+  /** Lists a folder, in no order. The list is empty if there is no such folder. */
   public static List<Path> list(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();

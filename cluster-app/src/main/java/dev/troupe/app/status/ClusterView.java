@@ -90,7 +90,7 @@ public final class ClusterView {
     return nodes;
   }
 
-  /** What the members of a group say of themselves. */
+  /** Collects each node's status of its own member of a group. */
   Stream<JsonNode> members(String group) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /**
  * A Petal server's disk and state under one version of the map of partitions. When the server
- * adopts the next version, the callbacks of this one no longer run.
+ * adopts the next version, it drops the callbacks of this one.
  */
 public final class Epoch {
   final PetalMap map;

@@ -104,7 +104,7 @@ final class QueueContents {
     return leading(unknownTakes.length, i -> unknownTakes[i] <= at);
   }
 
-  /** How many places pass a test, by bisection: those that do come before all others. */
+  /** Counts by bisection the indexes that pass a test. They must come before all others. */
   private static int leading(int size, IntPredicate passes) {
     int low = 0;
     int high = size;

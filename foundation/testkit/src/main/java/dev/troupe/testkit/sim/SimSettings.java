@@ -156,7 +156,7 @@ public record SimSettings(
         draft.replayHint);
   }
 
-  /** Those of these settings that a copy may change. */
+  /** Holds the settings that a copy may change. */
   private final class Draft {
     Config nodeConfig = nodeConfig();
     long maxSteps = maxSteps();
