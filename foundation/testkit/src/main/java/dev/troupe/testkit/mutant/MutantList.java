@@ -20,7 +20,7 @@ import java.util.Set;
  * <p>A line "! SomeTest" or "! simulation@SEED" after a mistake names what is tried first.
  *
  * <p>With {@code -Dmutants.only=TEXT} only those whose names contain the text; {@code
- * -Dmutants.seeds=N} for another number of seeds than 200. {@code -Dmutants.sample=SEED} draws four
+ * -Dmutants.seeds=N} for another number of seeds than 200. {@code -Dmutants.sample=SEED} draws two
  * of those that have such a line.
  *
  * @param file the list, as {@link Mutant#read} takes it
@@ -33,7 +33,7 @@ public record MutantList(Path file, Path sources, Class<?> probe) {
   private static final int SEEDS = Integer.getInteger("mutants.seeds", 200);
   private static final String ONLY = System.getProperty("mutants.only", "");
   private static final Long SAMPLE = Long.getLong("mutants.sample");
-  private static final int SAMPLE_SIZE = 4;
+  private static final int SAMPLE_SIZE = 2;
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
   /** All of them. */

@@ -61,7 +61,7 @@ class MutantListTest {
     Set<String> known = Set.of("a", "b", "c", "d", "e", "f");
 
     assertThat(MutantList.sample(all, known, 1))
-        .hasSize(4)
+        .hasSize(2)
         .allMatch(mutant -> known.contains(mutant.name()))
         .isEqualTo(MutantList.sample(all, known, 1))
         .isNotEqualTo(MutantList.sample(all, known, 2));
