@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ final class ChildCommand {
           "-Djava.awt.headless=true");
 
   private static final String ARCHIVE = "-XX:SharedArchiveFile=";
+  private static final String LAST_COMPILER = "-XX:TieredStopAtLevel=";
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
   /** A heap that has to grow is collected whole each time. What is never used takes no memory. */
@@ -84,6 +86,8 @@ final class ChildCommand {
     entries.values().forEach(some -> some.forEach(entry -> files.add(Path.of(entry))));
     archive.stream().limit(1).forEach(it -> files.add(Path.of(it.substring(ARCHIVE.length()))));
     options.addAll(CompilerHints.options());
+    // A node that does without the better compiler, as in a test, expects only short tasks too.
+    nodesOption(LAST_COMPILER).ifPresent(options::add);
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages"); // sorting reads all over its buffer
     }
@@ -92,12 +96,16 @@ final class ChildCommand {
 
   /** The node's own. A JVM that cannot use it does without, and must not fill logs with that. */
   private static List<String> classArchive() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.startsWith(ARCHIVE))
-        .reduce((first, last) -> last)
+    return nodesOption(ARCHIVE)
         .map(option -> Path.of(option.substring(ARCHIVE.length())).toAbsolutePath())
         .map(archive -> List.of(ARCHIVE + archive, "-Xlog:cds*=off,class+path=off"))
         .orElse(List.of());
+  }
+
+  private static Optional<String> nodesOption(String prefix) {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith(prefix))
+        .reduce((first, last) -> last);
   }
 
   /** The class path and the archive. */
