@@ -87,6 +87,11 @@ public final class TestCluster implements AutoCloseable {
     return data;
   }
 
+  /** How many voters it has. */
+  int size() {
+    return nodes;
+  }
+
   public int basePort() {
     return basePort;
   }
@@ -103,7 +108,19 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts one node by the file that it has, with more in its environment. */
   Cli.Running startNode(int i, Map<String, String> environment) {
-    List<String> command = QuickStart.java("-Xmx512m", QuickStart.nativeLibrary());
+    return startNode(i, environment, "-Xmx512m", QuickStart.nativeLibrary());
+  }
+
+  /** Starts one node by the file that it has, with the options that {@link #up} gives. */
+  Cli.Running startNode(int i) {
+    List<String> options = new ArrayList<>(List.of(javaOptions().split(" ", -1)));
+    options.add(QuickStart.ROOM_FOR_CLASSES);
+    options.addAll(List.of(QuickStart.hugePages()));
+    return startNode(i, Map.of(), options.toArray(String[]::new));
+  }
+
+  private Cli.Running startNode(int i, Map<String, String> environment, String... options) {
+    List<String> command = QuickStart.java(options);
     command.addAll(List.of("node", "--config", place(i).configFile().toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
