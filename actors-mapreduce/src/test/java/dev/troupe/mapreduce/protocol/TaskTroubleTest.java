@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.protocol.MapReduceEvent.AttemptFailed;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -14,10 +15,14 @@ class TaskTroubleTest {
   private static final TaskId TASK = TaskId.map(3);
 
   private static TaskTrouble after(long... records) {
-    TaskTrouble trouble = TaskTrouble.none(TASK);
+    return after(TaskTrouble.none(TASK), records);
+  }
+
+  private static TaskTrouble after(TaskTrouble before, long... records) {
+    TaskTrouble trouble = before;
     for (int i = 0; i < records.length; i++) {
       Fault fault = new Fault(Fault.Kind.USER_CODE, "it throws", "", records[i], -1);
-      trouble = trouble.and(new AttemptFailed(TASK, i, fault));
+      trouble = trouble.and(new AttemptFailed(TASK, trouble.failed().size(), fault));
     }
     return trouble;
   }
@@ -44,9 +49,17 @@ class TaskTroubleTest {
 
   @Test
   void codeThatFailsOnEveryRecordEndsTheJobBeforeAttemptsRunOutOfNumbers() {
+    int mended = TaskTrouble.MAX_DEADLY - 10;
+    TaskTrouble nearTheLimit =
+        new TaskTrouble(
+            TASK,
+            IntStream.range(0, 2 * mended).boxed().toList(),
+            -1,
+            LongStream.range(0, mended).boxed().toList());
     long[] eachTwice =
-        LongStream.range(0, 2L * TaskTrouble.MAX_DEADLY + 4).map(n -> n / 2).toArray();
-    assertThat(after(eachTwice).count(true)).isEqualTo(4);
-    assertThat(eachTwice).hasSizeLessThan(AttemptId.NUMBERS_OF_AN_INCARNATION);
+        LongStream.range(2L * mended, 2L * TaskTrouble.MAX_DEADLY + 4).map(n -> n / 2).toArray();
+    TaskTrouble trouble = after(nearTheLimit, eachTwice);
+    assertThat(trouble.count(true)).isEqualTo(4);
+    assertThat(trouble.failed()).hasSizeLessThan(AttemptId.NUMBERS_OF_AN_INCARNATION);
   }
 }

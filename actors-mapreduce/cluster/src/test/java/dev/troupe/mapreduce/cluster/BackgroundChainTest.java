@@ -170,11 +170,7 @@ class BackgroundChainTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1, troupe.mapreduce { slots = 1, history = 40 }")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start("troupe.mapreduce { slots = 1, history = 40 }");
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     await(gfs.writeString("/in", "a b\n"));

@@ -68,11 +68,7 @@ class ChainOnNodeTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
   }

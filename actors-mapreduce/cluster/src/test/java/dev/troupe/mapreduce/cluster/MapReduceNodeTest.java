@@ -146,7 +146,8 @@ class MapReduceNodeTest {
 
   @Test
   void builtInJobsAloneSeeNoClassOfTheApplication() {
-    try (TroupeCluster cluster = oneNode("troupe.cluster.mapreduce.class-path-jobs = built-in")) {
+    try (TroupeCluster cluster =
+        LoneNode.start("troupe.cluster.mapreduce.class-path-jobs = built-in")) {
       assertThat(run(cluster, new Processes(), "a\n", Map.of()).error())
           .contains("there is no class " + Processes.class.getName());
     }
@@ -154,7 +155,7 @@ class MapReduceNodeTest {
 
   @Test
   void tasksInTheNodesJvmKeepTheirJobsLimits() {
-    try (TroupeCluster cluster = oneNode("")) {
+    try (TroupeCluster cluster = LoneNode.start()) {
       Map<String, String> strict = Map.of("job.attempts", "1", "job.silence-seconds", "1");
       assertThat(run(cluster, new Processes(), "hang\n", strict).error())
           .contains("no progress for 1 s", "Processes.map");
@@ -172,7 +173,7 @@ class MapReduceNodeTest {
 
   @Test
   void jobsThatCannotRunSayWhy() {
-    try (TroupeCluster cluster = oneNode("")) {
+    try (TroupeCluster cluster = LoneNode.start()) {
       MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
       assertThatThrownBy(() -> await(jobs.submit(job -> job.reducers(1), "/in", "/out")))
           .hasCauseInstanceOf(InvalidJobException.class);

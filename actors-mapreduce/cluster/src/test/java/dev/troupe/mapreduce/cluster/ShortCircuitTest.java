@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.ChunkServerStatus;
+import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -15,6 +16,7 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,22 +29,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tasks that read their node's replica, and whose output is saved while they run. */
 @Timeout(180)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 @Tag("cluster")
 class ShortCircuitTest {
@@ -52,11 +56,12 @@ class ShortCircuitTest {
   private static final BlockingQueue<Boolean> ENDS = new LinkedBlockingQueue<>();
 
   @RegisterExtension
-  final TroupeCluster cluster =
+  static final TroupeCluster cluster =
       TroupeCluster.ofVoters(1)
           .workers(1)
           .config(
               """
+              troupe.masters { journal-plugin = troupe.journal, snapshot-plugin = troupe.snapshot-store }
               troupe.gfs.replication = 2
               troupe.gfs.chunkserver.scrub.bytes-per-second = 0
               troupe.gfs.master.garbage-delay = 1s
@@ -68,6 +73,7 @@ class ShortCircuitTest {
   private Gfs gfs;
   private MapReduceNode jobs;
   private long length;
+  private long readBefore;
 
   /** Writes each line behind its offset. */
   static final class Offsets implements Job, Mapper<Long, String, Long, String> {
@@ -94,22 +100,20 @@ class ShortCircuitTest {
     }
   }
 
-  /** The last split reaches a little into a fourth chunk. */
+  /** Begins with an empty chunkserver. The last split reaches a little into a fourth chunk. */
   @BeforeEach
-  void writeInput() throws Exception {
+  void writeInput() {
     ENDS.clear();
     gfs = cluster.on("n1", GfsNode::get).client();
     jobs = cluster.on("n1", MapReduceNode::get);
-    CompletableFuture<Void> registered = new CompletableFuture<>();
-    cluster
-        .on("n1", GfsNode::get)
-        .onMasterStatus(
-            master -> {
-              if (master.chunkServers().size() == 2) {
-                registered.complete(null);
-              }
-            });
-    registered.get(60, TimeUnit.SECONDS);
+    GfsNode node = cluster.on("n1", GfsNode::get);
+    Await.until("both chunkservers", () -> node.masterStatus().chunkServers().size() == 2);
+    for (FileStatus earlier : await(gfs.list("/"))) {
+      if (!earlier.path().equals(JobPaths.ROOT)) {
+        await(gfs.deleteForGood(earlier.path(), true));
+      }
+    }
+    readBefore = awaitServer(now -> now.replicas() == 0 && now.usedBytes() == 0).readBytes();
     SplittableRandom random = new SplittableRandom(1);
     StringBuilder text = new StringBuilder();
     while (text.length() < 3 * CHUNK + 50_000) {
@@ -129,7 +133,7 @@ class ShortCircuitTest {
   void mapTasksSpareTheChunkserverAndOutputArrivesBeforeItsTaskEnds() throws InterruptedException {
     CompletionStage<JobStatus> job = submit(1);
     ChunkServerStatus during = awaitServer(now -> now.usedBytes() >= length + 2L * CHUNK);
-    assertThat(during.readBytes()).isLessThan(CHUNK);
+    assertThat(during.readBytes() - readBefore).isLessThan(CHUNK);
     ENDS.add(true);
     assertOutput(job);
   }
@@ -153,13 +157,15 @@ class ShortCircuitTest {
     CompletionStage<JobStatus> job = submit("/packed", 1);
 
     long withOutput = length + packed.size() + 2L * CHUNK;
-    assertThat(awaitServer(now -> now.usedBytes() >= withOutput).readBytes()).isLessThan(CHUNK);
+    assertThat(awaitServer(now -> now.usedBytes() >= withOutput).readBytes() - readBefore)
+        .isLessThan(CHUNK);
     assertThat(packed.size()).isGreaterThan(CHUNK);
     ENDS.add(true);
     assertOutput(job);
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // the master goes on mending the chunk
   void aDamagedReplicaCostsNoAttempt() throws IOException {
     String handle = await(gfs.locations("/in")).get(1).handle();
     Path replica = cluster.on("n1", ClusterNode::get).folder("gfs").resolve(handle + ".chunk");

@@ -57,12 +57,7 @@ class SparkFolderTest {
 
   @BeforeAll
   static void writeTheFolder() throws IOException {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs { replication = 1, chunk-size = 2 MiB, sync = flush }")
-            .config("troupe.mapreduce.slots = 2")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start("troupe.gfs.chunk-size = 2 MiB, troupe.mapreduce.slots = 2");
     gfs = cluster.on("n1", GfsNode::get).client();
     jobs = cluster.on("n1", MapReduceNode::get);
     ActorSystem<?> system = cluster.system("n1");

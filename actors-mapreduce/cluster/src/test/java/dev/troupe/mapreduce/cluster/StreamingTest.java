@@ -27,11 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamingTest {
 
   private static TroupeCluster oneNode(String config) {
-    return TroupeCluster.ofVoters(1)
-        .config("troupe.gfs.replication = 1, troupe.mapreduce.task.log-limit = 100KiB")
-        .config("troupe.cluster.mapreduce." + config)
-        .with(MapReduceNode::get)
-        .start();
+    return LoneNode.start(
+        "troupe.mapreduce.task { log-limit = 100KiB, keep-warm = 0 }, troupe.cluster.mapreduce."
+            + config);
   }
 
   private static JobStatus run(

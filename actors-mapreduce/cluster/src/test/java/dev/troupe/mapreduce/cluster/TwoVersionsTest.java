@@ -81,7 +81,12 @@ class TwoVersionsTest {
     cluster =
         TroupeCluster.ofVoters(1)
             .workers(2)
-            .config("troupe.gfs.replication = 1")
+            .config(
+                """
+                troupe.masters { journal-plugin = troupe.journal, snapshot-plugin = troupe.snapshot-store }
+                troupe.gfs { replication = 1, sync = flush }
+                troupe.mapreduce.task.keep-warm = 0
+                """)
             .configOfNode(
                 node ->
                     switch (node) {

@@ -61,11 +61,7 @@ class SecondNightTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1, troupe.mapreduce.history = 6")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start("troupe.mapreduce.history = 6");
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));

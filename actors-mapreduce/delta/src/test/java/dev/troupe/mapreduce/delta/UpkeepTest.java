@@ -74,11 +74,7 @@ class UpkeepTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start();
     jobs = cluster.on("n1", MapReduceNode::get);
     files = cluster.on("n1", system -> new GfsJobFiles(GfsNode.get(system).client(), system));
     tables = new Tables(files);

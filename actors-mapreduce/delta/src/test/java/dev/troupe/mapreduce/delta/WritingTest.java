@@ -60,11 +60,7 @@ class WritingTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start();
     files = cluster.on("n1", system -> new GfsJobFiles(GfsNode.get(system).client(), system));
   }
 

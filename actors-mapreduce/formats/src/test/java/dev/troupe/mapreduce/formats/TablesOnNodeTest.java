@@ -55,11 +55,7 @@ class TablesOnNodeTest {
                 .foldersBy("day");
     Path expected = local.run(job, List.of(avro, parquet));
 
-    try (TroupeCluster cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs { replication = 1, chunk-size = 2 KiB }")
-            .with(MapReduceNode::get)
-            .start()) {
+    try (TroupeCluster cluster = LoneNode.start("troupe.gfs.chunk-size = 2 KiB")) {
       Gfs gfs = cluster.on("n1", GfsNode::get).client();
       JobFiles files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));
       MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);

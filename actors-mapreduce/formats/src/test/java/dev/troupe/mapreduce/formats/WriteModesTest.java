@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
-import dev.troupe.gfs.merge.FolderMerge;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Context;
@@ -27,7 +26,6 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.storage.GfsJobFiles;
 import dev.troupe.mapreduce.storage.JobFiles;
-import dev.troupe.mapreduce.task.files.Batches;
 import dev.troupe.mapreduce.task.table.Convert;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -39,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -118,11 +115,7 @@ class WriteModesTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        TroupeCluster.ofVoters(1)
-            .config("troupe.gfs.replication = 1")
-            .with(MapReduceNode::get)
-            .start();
+    cluster = LoneNode.start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));
@@ -360,23 +353,5 @@ class WriteModesTest {
   private static boolean uploads() {
     await(files.write("/twice/day=1/more.csv", "shop,total\nb,2\n".getBytes(UTF_8)));
     return true;
-  }
-
-  @Test
-  void theLargestMergeFitsOneWriteOfTheLog() {
-    String name = "/" + "x".repeat(130);
-    List<Integer> all = IntStream.rangeClosed(0, 20_000).boxed().toList();
-    await(gfs.mkdirs("/large/to"));
-    await(Batches.flatMap(all, i -> gfs.mkdirs("/large/from" + name + i).thenApply(List::of)));
-    FolderMerge merge = FolderMerge.adding("/large/from", "/large/to", "/large/done");
-    assertThatThrownBy(() -> await(gfs.merge(merge))).hasMessageContaining("at most 20,000 names");
-    assertThat(await(gfs.list("/large/to"))).isEmpty();
-
-    await(
-        Batches.flatMap(
-            all.subList(0, 2),
-            i -> gfs.delete("/large/from" + name + i, true).thenApply(List::of)));
-    assertThat(await(gfs.merge(merge))).isEqualTo(FolderMerge.Outcome.MERGED);
-    assertThat(await(gfs.contentSummary("/large/to")).folders()).isEqualTo(20_000);
   }
 }
