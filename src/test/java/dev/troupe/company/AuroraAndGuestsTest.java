@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("aurora")
 @Tag("vm")
+@Tag("cluster")
 @Tag("processes")
 class AuroraAndGuestsTest {
   private static final String SETTINGS =
@@ -39,7 +40,8 @@ class AuroraAndGuestsTest {
   void rowsOutliveTheWriterAndAGuestOutlivesDownAndUp() throws IOException {
     Files.writeString(data.resolve("troupe.conf"), SETTINGS);
     Path program = Files.write(data.resolve("counter.wasm"), WasmLoader.counter());
-    try (TestCluster cluster = new TestCluster(data, 3)) {
+    try (TestCluster cluster = new TestCluster(data, 3);
+        InJvmNodes again = new InJvmNodes(cluster)) {
       assertThat(cluster.executeUp("--with", "aurora,vm").expect(0).out())
           .contains("n1 sql at port " + cluster.node(1).at("/ports/sql"), "n3 hrana at port ");
       assertThat(cluster.processes())
@@ -54,7 +56,7 @@ class AuroraAndGuestsTest {
       cluster.execute("vm", "run", "" + program, "--port", "0").expect(0);
       assertThat(ask(cluster)).startsWith("count=1 ");
       cluster.down();
-      cluster.executeUp().expect(0);
+      again.up();
       assertThat(cluster.execute("sql", "SELECT sum(column1) AS sum FROM t").expect(0).out())
           .isEqualTo("sum\n7\n(1 row)\n");
       assertThat(ask(cluster)).startsWith("count=2 ");

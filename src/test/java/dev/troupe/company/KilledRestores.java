@@ -51,7 +51,9 @@ final class KilledRestores {
     this.folder = folder;
     this.nodes = nodes;
     this.backup = folder.resolve("backup").toString();
-    try (TestCluster old = start("old", 1)) {
+    try (TestCluster old = prepare("old", 1);
+        InJvmNodes node = new InJvmNodes(old)) {
+      node.up();
       fill(old, files);
       secret = old.execute("users", "add", "ann", "--admin").ok().out().strip().split(":", 2)[1];
       old.execute("backup", "--all", backup).ok();
@@ -60,22 +62,16 @@ final class KilledRestores {
     }
   }
 
-  private TestCluster start(String name, int count) throws IOException {
+  private TestCluster prepare(String name, int count) throws IOException {
     Path data = Files.createDirectory(folder.resolve(name));
     Files.writeString(
         data.resolve("troupe.conf"),
         """
         troupe.node.roles = [store, gfs, frangipani, zookeeper, craq, aurora, s3]
         troupe.frangipani.lock.lease = 3 s
+        troupe.journal.reserve-bytes = 4 MiB
         """);
-    TestCluster cluster = new TestCluster(data, count);
-    try {
-      cluster.executeUp().ok();
-      return cluster;
-    } catch (AssertionError e) {
-      cluster.close();
-      throw e;
-    }
+    return new TestCluster(data, count);
   }
 
   private void fill(TestCluster cluster, int files) throws IOException {
@@ -158,7 +154,9 @@ final class KilledRestores {
 
   /** Each run but the first resumes. All nodes are killed too, with the last run. */
   void intoNewCluster(String name, Moment... moments) throws IOException {
-    try (TestCluster cluster = start(name, nodes)) {
+    try (TestCluster cluster = prepare(name, nodes);
+        InJvmNodes again = new InJvmNodes(cluster)) {
+      cluster.executeUp().ok();
       if (nodes > 1) {
         cluster.execute("shards", "spread").ok();
       }
@@ -173,7 +171,7 @@ final class KilledRestores {
             isUnfinished ? "unfinished" : "had ended");
         if (isUnfinished && i == moments.length - 1) {
           cluster.kill(IntStream.rangeClosed(1, nodes).toArray());
-          cluster.executeUp().ok();
+          again.up();
         }
         if (isUnfinished) {
           everybodyHears(cluster);

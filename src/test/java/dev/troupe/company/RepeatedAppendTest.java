@@ -8,7 +8,9 @@ import dev.troupe.testing.Shared;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -87,7 +89,15 @@ class RepeatedAppendTest {
     assertThat(rows(node)).hasSize(6);
   }
 
-  private static List<String> rows(TestCluster node) {
-    return node.run("gfs", "cat", "/table/part-*").expect(0).out().lines().toList();
+  private List<String> rows(TestCluster node) throws IOException {
+    Path copy = Files.createTempDirectory(folder, "rows");
+    node.execute("gfs", "get", "/table/part-*", copy + "/").expect(0);
+    List<String> rows = new ArrayList<>();
+    try (Stream<Path> parts = Files.list(copy)) {
+      for (Path part : parts.toList()) {
+        rows.addAll(Files.readAllLines(part));
+      }
+    }
+    return rows;
   }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restores of all services into three nodes are killed at twenty random moments. */
 @Tag("soak")
 @Tag("backup")
+@Tag("cluster")
 @Tag("processes")
 class RestoreKillSoak {
   private static final int KILLS = Integer.getInteger("soak.restore.kills", 20);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 @Tag("backup")
+@Tag("cluster")
 @Tag("processes")
 class RestoreKillTest {
   @Test

@@ -8,15 +8,20 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes as processes, and what may happen to them. */
 @Tag("slow")
 @Tag("raft")
 @Tag("node")
+@Tag("cluster")
 @Tag("processes")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeNodesTest {
 
   @TempDir static Path folder;
@@ -80,7 +85,7 @@ class ThreeNodesTest {
     cluster.execute("status").expect(3);
     assertThat(cluster.run("kv", "get", "before").expect(0).out()).isEqualTo("the kill\n");
 
-    Outcome up = cluster.up().expect(0);
+    Outcome up = cluster.executeUp().expect(0);
     assertThat(up.out().lines().filter(line -> line.contains(" started "))).hasSize(1);
     JsonNode whole = cluster.await("whole again", TestCluster::isWhole);
     for (int i = 1; i <= 3; i++) {
@@ -92,15 +97,18 @@ class ThreeNodesTest {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // a test after it would start two processes again
   void twoOfThreeKilledAndStartedAgainLoseNothing() {
     cluster.execute("kv", "put", "kept", "through it").expect(0);
     TestCluster.signal("KILL", cluster.pid(2));
     TestCluster.signal("KILL", cluster.pid(3));
     cluster.await("n1 does not lead", ThreeNodesTest::firstDoesNotLead);
     cluster.execute("status").expect(3);
-    cluster.run("kv", "get", "kept", "--timeout", "2").expect(3);
-    cluster.executeUp().expect(0);
-    assertThat(cluster.run("kv", "get", "kept").expect(0).out()).isEqualTo("through it\n");
+    cluster.execute("kv", "get", "kept", "--timeout", "2").expect(3);
+    try (InJvmNodes again = new InJvmNodes(cluster)) {
+      again.up();
+      assertThat(cluster.run("kv", "get", "kept").expect(0).out()).isEqualTo("through it\n");
+    }
   }
 
   /** It says so: a node that says nothing may still lead. */
