@@ -21,13 +21,19 @@ import java.util.stream.Stream;
 record Node(int format, Path top, TestCluster cluster, Optional<Release> release) {
   private static final int FORMAT_WITH_S3_AND_USERS = 4;
 
-  /** Returns the roles that the release had and that are off by default, as options of `up`. */
-  List<String> addedRoles() {
+  /** Returns the roles that the release had and that are off by default. */
+  List<String> rolesOnDemand() {
     return switch (format) {
       case 1, 2 -> List.of();
-      case 3 -> List.of("--with=craq,aurora,vm,tx");
-      default -> List.of("--with=craq,aurora,vm,tx,s3");
+      case 3 -> List.of("craq", "aurora", "vm", "tx");
+      default -> List.of("craq", "aurora", "vm", "tx", "s3");
     };
+  }
+
+  /** Returns the same as options of `up`. */
+  List<String> addedRoles() {
+    List<String> roles = rolesOnDemand();
+    return roles.isEmpty() ? List.of() : List.of("--with=" + String.join(",", roles));
   }
 
   /** Runs a command that must succeed, and returns what it prints. */

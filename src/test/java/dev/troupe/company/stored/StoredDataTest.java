@@ -5,6 +5,7 @@ import static dev.troupe.company.stored.Subject.LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.company.Cli;
+import dev.troupe.company.InJvmNodes;
 import dev.troupe.company.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Opens each release's data folder and backup in {@code src/test/stored} with today's node. */
 @Tag("slow")
 @Tag("promises")
+@Tag("cluster")
 @Tag("processes")
 class StoredDataTest {
   private static final int LAST_RELEASED_FORMAT = 6;
@@ -45,7 +47,8 @@ class StoredDataTest {
   @MethodSource("formats")
   void aKilledNodesFolderOpensWholeTakesWritesAndOpensAgain(int format) throws Exception {
     List<Subject> subjects = Subject.of(format);
-    try (TestCluster cluster = new TestCluster(top.resolve("data"), 1)) {
+    try (TestCluster cluster = new TestCluster(top.resolve("data"), 1);
+        InJvmNodes again = new InJvmNodes(cluster)) {
       Node node = unpack(format, cluster);
       cluster.executeUp().expect(0);
       check(node, subjects, EARLY, LATE);
@@ -56,7 +59,7 @@ class StoredDataTest {
         subject.write(node, TODAY);
       }
       cluster.kill(1);
-      cluster.executeUp().expect(0);
+      again.up();
       check(node, subjects, EARLY, LATE, TODAY);
       assertThat(node.json("status").at("/nodes/0/build/format").asInt())
           .as("today's format; each earlier one needs an archive")
@@ -69,9 +72,10 @@ class StoredDataTest {
   void aBackupRestoresWhole(int format) throws Exception {
     List<Subject> subjects =
         Subject.of(format).stream().filter(subject -> subject.isInBackups(format)).toList();
-    try (TestCluster cluster = new TestCluster(top.resolve("new"), 1)) {
+    try (TestCluster cluster = new TestCluster(top.resolve("new"), 1);
+        InJvmNodes nodes = new InJvmNodes(cluster)) {
       Node node = unpack(format, cluster);
-      cluster.executeUp(node.addedRoles().toArray(String[]::new)).expect(0);
+      nodes.up(node.rolesOnDemand().toArray(String[]::new));
       node.troupe("restore", top.resolve(format == 2 ? "backup/store" : "backup/all"));
       if (Files.exists(top.resolve("backup/zookeeper"))) {
         node.troupe("zk", "restore", top.resolve("backup/zookeeper"));
