@@ -96,6 +96,9 @@ final class ProtocolWatch {
     }
     byte[] bytes = pushed.get(write.data());
     for (SimNode node : sim.nodes()) {
+      if (FoundReplica.allHold(node.files(), write.handle(), offset, bytes)) {
+        continue; // without copying and checking whole chunks
+      }
       FoundReplica replica = FoundReplica.of(node.files(), write.handle());
       if (replica != null
           && replica.version() >= write.version()

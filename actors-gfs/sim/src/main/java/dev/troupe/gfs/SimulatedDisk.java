@@ -126,7 +126,10 @@ final class SimulatedDisk implements ChunkFiles {
       return inodes;
     }
     try {
-      return inodes - list().stream().filter(file -> file.matches(".*[.](chunk|sums)")).count();
+      return inodes
+          - list().stream()
+              .filter(file -> file.endsWith(".chunk") || file.endsWith(".sums"))
+              .count();
     } catch (IOException dead) {
       return 0;
     }

@@ -3,6 +3,7 @@ package dev.troupe.gfs.disk;
 import dev.troupe.gfs.disk.JournalEntry.Kind;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -90,15 +91,48 @@ final class DurableDisk {
    */
   Files files(long handle, boolean replayed) {
     byte[] data = files.durable(prefix + FileNames.data(handle));
-    byte[] log = files.durable(prefix + FileNames.log(handle));
     for (Entry entry : journal.getOrDefault(handle, List.of())) {
       JournalEntry stored = entry.stored;
       int from = (int) stored.position();
       byte[] bytes = Arrays.copyOfRange(entry.segment, from, from + stored.dataBytes());
       data = extended(data, (int) stored.dataAt(), bytes, replayed);
-      log = extended(log, stored.logAt(), stored.log(), replayed);
     }
-    return new Files(data, log);
+    return new Files(data, log(handle, replayed));
+  }
+
+  /** Null where there would be no such file. */
+  byte[] log(long handle, boolean replayed) {
+    byte[] log = files.durable(prefix + FileNames.log(handle));
+    for (Entry entry : journal.getOrDefault(handle, List.of())) {
+      log = extended(log, entry.stored.logAt(), entry.stored.log(), replayed);
+    }
+    return log;
+  }
+
+  /** Whether the data of {@link #files(long)} have these bytes there; it copies none of them. */
+  boolean hasData(long handle, int offset, byte[] wanted) {
+    ByteBuffer synced = files.durableView(prefix + FileNames.data(handle));
+    int length = synced == null ? 0 : synced.limit();
+    boolean same = synced == null || agree(synced, 0, wanted, offset);
+    for (Entry entry : journal.getOrDefault(handle, List.of())) {
+      int at = (int) entry.stored.dataAt();
+      int end = at + entry.stored.dataBytes();
+      if (at <= length && length < end) {
+        int from = (int) entry.stored.position() + length - at;
+        same &=
+            agree(ByteBuffer.wrap(entry.segment).slice(from, end - length), length, wanted, offset);
+        length = end;
+      }
+    }
+    return same && offset + wanted.length <= length;
+  }
+
+  /** Whether two parts of a file are the same where they overlap. */
+  private static boolean agree(ByteBuffer one, int oneAt, byte[] other, int otherAt) {
+    int begin = Math.max(oneAt, otherAt);
+    int count = Math.min(oneAt + one.limit(), otherAt + other.length) - begin;
+    return count <= 0
+        || one.slice(begin - oneAt, count).equals(ByteBuffer.wrap(other, begin - otherAt, count));
   }
 
   private static byte[] extended(byte[] file, int at, byte[] bytes, boolean replayed) {

@@ -74,6 +74,24 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
     return best(files, handle, true);
   }
 
+  /** Whether each replica of the chunk that the node has {@link #holds} these bytes. */
+  public static boolean allHold(SimFiles files, long handle, long offset, byte[] wanted) {
+    for (String name : DISKS) {
+      DurableDisk disk = new DurableDisk(files, name);
+      byte[] log = disk.log(handle, false);
+      try {
+        if (log != null
+            && (ReplicaLog.read(handle, log).extent().length() < offset + wanted.length
+                || !disk.hasData(handle, (int) offset, wanted))) {
+          return false;
+        }
+      } catch (DamagedException damaged) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static FoundReplica best(SimFiles files, long handle, boolean replayed) {
     FoundReplica best = null;
     for (String disk : DISKS) {

@@ -94,11 +94,7 @@ public record SimulatedFolder(SimFiles files, long size) implements ChunkFiles {
 
   @Override
   public long free() throws IOException {
-    long used = 0;
-    for (String name : files.list()) {
-      used += files.length(name);
-    }
-    return files.isFull() ? 0 : Math.max(0, size - used);
+    return files.isFull() ? 0 : Math.max(0, size - files.usedBytes());
   }
 
   @Override

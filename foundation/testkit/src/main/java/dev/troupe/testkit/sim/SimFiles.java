@@ -5,11 +5,13 @@ import java.io.FileNotFoundException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A folder of files on a node's simulated disk, with the semantics that crash-safe code must live
@@ -21,34 +23,56 @@ import java.util.TreeMap;
  */
 public final class SimFiles {
   private static final class Content {
-    byte[] bytes = new byte[0];
+    /** With room for appends beyond {@link #length}. */
+    byte[] bytes;
+
+    int length;
     int synced;
 
     /** What a crash may bring back: the durable bytes before a cut that is not synced. */
     byte[] uncut;
 
+    Content(byte[] bytes) {
+      this.bytes = bytes;
+      this.length = bytes.length;
+    }
+
+    void append(byte[] more) {
+      int end = length + more.length;
+      if (end > bytes.length) {
+        bytes = Arrays.copyOf(bytes, Math.max(end, length + length / 2));
+      }
+      System.arraycopy(more, 0, bytes, length, more.length);
+      length = end;
+    }
+
+    byte[] copy() {
+      return Arrays.copyOf(bytes, length);
+    }
+
     void crash(SplittableRandom random, boolean holes) {
       if (uncut != null && random.nextBoolean()) {
         bytes = uncut;
+        length = uncut.length;
       } else {
-        int unsynced = bytes.length - synced;
+        int unsynced = length - synced;
         int kept = synced + random.nextInt(unsynced + 1);
         if (holes && unsynced > 0 && random.nextBoolean()) {
           loseSectors(random);
-          kept = random.nextBoolean() ? bytes.length : kept;
+          kept = random.nextBoolean() ? length : kept;
         }
-        bytes = Arrays.copyOf(bytes, kept);
+        length = kept;
       }
       uncut = null;
-      synced = bytes.length;
+      synced = length;
     }
 
     private void loseSectors(SplittableRandom random) {
       int unit = random.nextBoolean() ? SECTOR : PAGE;
       double share = random.nextDouble();
-      for (int at = synced - synced % unit; at < bytes.length; at += unit) {
+      for (int at = synced - synced % unit; at < length; at += unit) {
         if (random.nextDouble() < share) {
-          Arrays.fill(bytes, Math.max(at, synced), Math.min(at + unit, bytes.length), (byte) 0);
+          Arrays.fill(bytes, Math.max(at, synced), Math.min(at + unit, length), (byte) 0);
         }
       }
     }
@@ -67,6 +91,9 @@ public final class SimFiles {
   private TreeMap<String, Content> now = new TreeMap<>();
   private final TreeMap<String, Content> durable = new TreeMap<>();
   private boolean holes;
+
+  /** The keys of {@link #now}; null after a change. */
+  private List<String> names;
 
   /**
    * @param point called before each change, a point at which the node may be paused
@@ -102,8 +129,7 @@ public final class SimFiles {
    */
   public void write(String name, byte[] bytes) throws IOException {
     mayFail();
-    Content created = new Content();
-    created.bytes = bytes.clone();
+    Content created = new Content(bytes.clone());
     change(files -> files.put(name, created));
   }
 
@@ -115,16 +141,14 @@ public final class SimFiles {
       write(name, bytes);
       return;
     }
-    int old = content.bytes.length;
-    content.bytes = Arrays.copyOf(content.bytes, old + bytes.length);
-    System.arraycopy(bytes, 0, content.bytes, old, bytes.length);
+    content.append(bytes);
   }
 
   /** Makes the bytes of the file durable, not its name. */
   public void sync(String name) throws IOException {
     mayFail();
     Content content = existing(name);
-    content.synced = content.bytes.length;
+    content.synced = content.length;
     content.uncut = null;
   }
 
@@ -135,24 +159,30 @@ public final class SimFiles {
   public void truncate(String name, int length) throws IOException {
     mayFailButForRoom();
     Content content = existing(name);
-    if (length < content.bytes.length) {
+    if (length < content.length) {
       if (content.uncut == null) {
         content.uncut = Arrays.copyOf(content.bytes, content.synced);
       }
       content.bytes = Arrays.copyOf(content.bytes, length);
+      content.length = length;
       content.synced = Math.min(content.synced, length);
     }
   }
 
   /** Bit rot: turns around one bit of a file, which notices nothing. */
   public void rot(String name, int offset) throws IOException {
-    existing(name).bytes[offset] ^= 1;
+    Content content = existing(name);
+    if (offset >= content.length) {
+      throw new ArrayIndexOutOfBoundsException(offset);
+    }
+    content.bytes[offset] ^= 1;
   }
 
   /** A file is gone for good, and nobody has deleted it. */
   public void lose(String name) {
     applyNames(unsyncedNames.size());
     now.remove(name);
+    names = null;
     durable.remove(name);
   }
 
@@ -160,6 +190,7 @@ public final class SimFiles {
   public void loseAll() {
     unsyncedNames.clear();
     now.clear();
+    names = null;
     durable.clear();
   }
 
@@ -170,6 +201,15 @@ public final class SimFiles {
   public byte[] durable(String name) {
     Content content = durable.get(name);
     return content == null ? null : Arrays.copyOf(content.bytes, content.synced);
+  }
+
+  /** As {@link #durable}, without a copy; valid until the file changes. */
+  @InternalApi
+  public ByteBuffer durableView(String name) {
+    Content content = durable.get(name);
+    return content == null
+        ? null
+        : ByteBuffer.wrap(content.bytes, 0, content.synced).asReadOnlyBuffer();
   }
 
   /** Gives the file another name, at once or not at all; an older file of that name is replaced. */
@@ -198,20 +238,30 @@ public final class SimFiles {
   /** All bytes of a file, synced or not. */
   public byte[] read(String name) throws IOException {
     throwIfAny(faults.nextRead());
-    return existing(name).bytes.clone();
+    return existing(name).copy();
   }
 
   /** A part of a file, synced or not; fewer bytes only where the file ends. */
   public byte[] read(String name, int offset, int count) throws IOException {
     throwIfAny(faults.nextRead());
-    byte[] bytes = existing(name).bytes;
-    int from = Math.min(offset, bytes.length);
-    return Arrays.copyOfRange(bytes, from, Math.min(from + count, bytes.length));
+    Content content = existing(name);
+    int from = Math.min(offset, content.length);
+    return Arrays.copyOfRange(content.bytes, from, Math.min(from + count, content.length));
   }
 
   /** How many bytes a file has, synced or not. */
   public int length(String name) throws IOException {
-    return existing(name).bytes.length;
+    return existing(name).length;
+  }
+
+  /** How many bytes all files have, synced or not. */
+  @InternalApi
+  public long usedBytes() {
+    long used = 0;
+    for (Content content : now.values()) {
+      used += content.length;
+    }
+    return used;
   }
 
   /** Whether the disk takes no more. */
@@ -225,7 +275,7 @@ public final class SimFiles {
    */
   public InputStream open(String name) throws IOException {
     throwIfAny(faults.nextRead());
-    byte[] bytes = existing(name).bytes.clone();
+    byte[] bytes = existing(name).copy();
     return new FilterInputStream(new ByteArrayInputStream(bytes)) {
       @Override
       public int read() throws IOException {
@@ -248,7 +298,10 @@ public final class SimFiles {
 
   /** The names of all files, sorted. */
   public List<String> list() {
-    return List.copyOf(now.keySet());
+    if (names == null) {
+      names = List.copyOf(now.keySet());
+    }
+    return names;
   }
 
   void crash() {
@@ -258,10 +311,12 @@ public final class SimFiles {
       content.crash(random, holes);
     }
     now = new TreeMap<>(durable);
+    names = null;
   }
 
   private void change(java.util.function.Consumer<TreeMap<String, Content>> change) {
     change.accept(now);
+    names = null;
     unsyncedNames.add(() -> change.accept(durable));
   }
 

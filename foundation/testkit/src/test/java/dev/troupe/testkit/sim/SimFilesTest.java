@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -34,6 +35,24 @@ class SimFilesTest {
       outcomes.add(new String(files.read("f")));
     }
     assertThat(outcomes).containsExactlyInAnyOrder("old", "newer");
+  }
+
+  @Test
+  void aFileEndsWithItsLastAppend() throws IOException {
+    SimFiles files = files(1);
+    for (int i = 0; i < 5; i++) {
+      files.append("f", OLD);
+    }
+    files.sync("f");
+    files.syncFolder();
+    files.append("f", new byte[1]);
+
+    assertThat(files.read("f")).hasSize(16);
+    assertThat(files.read("f", 12, 10)).hasSize(4);
+    assertThat(files.open("f").readAllBytes()).hasSize(16);
+    assertThat(files.usedBytes()).isEqualTo(16);
+    assertThat(files.durableView("f")).isEqualTo(ByteBuffer.wrap(files.read("f", 0, 15)));
+    assertThatThrownBy(() -> files.rot("f", 16)).isInstanceOf(IndexOutOfBoundsException.class);
   }
 
   @Test
