@@ -170,10 +170,11 @@ class RaftProperties implements RaftObserver {
       long index = appended.prevIndex();
       for (Entry entry : appended.entries()) {
         matches(member, index + 1, state.log().term(index), entry);
-        check(
-            entry.timeMillis() >= timeOf(state.log(), index),
-            Property.LOG_TIME,
-            member + " stamps entry " + (index + 1) + " earlier than the one before");
+        if (entry.timeMillis() < timeOf(state.log(), index)) {
+          fail(
+              Property.LOG_TIME,
+              member + " stamps entry " + (index + 1) + " earlier than the one before");
+        }
         index++;
       }
     }
@@ -214,10 +215,9 @@ class RaftProperties implements RaftObserver {
                 Arrays.hashCode(entry.command()))
             + before * 1_000_003;
     Long known = chains.putIfAbsent(new Place(index, entry.term()), chain);
-    check(
-        known == null || known == chain,
-        Property.LOG_MATCHING,
-        member + " differs at " + index + " of term " + entry.term());
+    if (known != null && known != chain) {
+      fail(Property.LOG_MATCHING, member + " differs at " + index + " of term " + entry.term());
+    }
   }
 
   @Override
@@ -228,12 +228,10 @@ class RaftProperties implements RaftObserver {
     for (Entry entry : entries) {
       Place place = new Place(index, entry.term());
       Committed known = committed.putIfAbsent(index, new Committed(place, inTerm));
-      check(
-          known == null || known.place().equals(place),
-          Property.STATE_MACHINE_SAFETY,
-          member + " applies " + place + ", another " + known);
       if (known == null) {
         leadersHave(place, inTerm);
+      } else if (!known.place().equals(place)) {
+        fail(Property.STATE_MACHINE_SAFETY, member + " applies " + place + ", another " + known);
       }
       index++;
     }
@@ -244,10 +242,11 @@ class RaftProperties implements RaftObserver {
     roles.forEach(
         (member, role) -> {
           RaftState state = states.get(member);
-          check(
-              role != RoleName.LEADER || state.term() <= inTerm || has(state.log(), place),
-              Property.LEADER_COMPLETENESS,
-              member + " has led term " + state.term() + " without " + place);
+          if (role == RoleName.LEADER && state.term() > inTerm && !has(state.log(), place)) {
+            fail(
+                Property.LEADER_COMPLETENESS,
+                member + " has led term " + state.term() + " without " + place);
+          }
         });
   }
 

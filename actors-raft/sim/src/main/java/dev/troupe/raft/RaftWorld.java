@@ -379,7 +379,7 @@ final class RaftWorld implements AutoCloseable {
     sim.heal();
     sim.runUntil(
         "every call has ended",
-        () -> calls.stream().allMatch(call -> call.isDone() || call.died()),
+        new AllEnded<>(calls, call -> call.isDone() || call.died()),
         Duration.ofSeconds(10));
     if (properties.terms() == 0) { // the faults have kept anybody from winning an election
       sim.runUntil("somebody leads", () -> properties.terms() > 0, Duration.ofSeconds(30));

@@ -29,14 +29,19 @@ final class VoteWatch {
   }
 
   Optional<String> violation() {
-    sent.entrySet().removeIf(one -> isOver(one.getValue(), state(one.getKey())));
-    return sent.entrySet().stream()
-        .filter(one -> !isKept(one.getValue(), state(one.getKey())))
-        .map(
-            one ->
-                "%s has forgotten its vote for %s in term %s"
-                    .formatted(one.getKey(), one.getValue().candidate(), one.getValue().term()))
-        .findFirst();
+    for (var votes = sent.entrySet().iterator(); votes.hasNext(); ) {
+      Map.Entry<String, Vote> one = votes.next();
+      Vote vote = one.getValue();
+      RaftState state = state(one.getKey());
+      if (isOver(vote, state)) {
+        votes.remove();
+      } else if (!isKept(vote, state)) {
+        return Optional.of(
+            "%s has forgotten its vote for %s in term %s"
+                .formatted(one.getKey(), vote.candidate(), vote.term()));
+      }
+    }
+    return Optional.empty();
   }
 
   /** A member with a new disk counts as another voter. */

@@ -180,7 +180,7 @@ final class WorkloadRun implements AutoCloseable {
   RunReport finish() {
     clients.forEach(Cancellable::cancel);
     world.sim.runUntil(
-        "every call has ended", () -> calls.stream().noneMatch(WorkloadCall::isUnderWay), PATIENCE);
+        "every call has ended", new AllEnded<>(calls, call -> !call.isUnderWay()), PATIENCE);
     subject.timers().ifPresent(TimerWatch::skipToLastTimer);
     subject.upgrade().ifPresent(RollingUpgrade::awaitTakeover);
     world.sim.runUntil("the group commits", () -> world.properties.committedIndex() > 0, PATIENCE);

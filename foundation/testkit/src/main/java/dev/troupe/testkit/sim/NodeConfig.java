@@ -55,9 +55,20 @@ final class NodeConfig {
 
   private NodeConfig() {}
 
+  private record Defaults(Config overrides, Config config) {}
+
+  /** Good for as long as the library keeps its copy of the system properties. */
+  private static volatile Defaults resolved;
+
   /** As {@link ConfigFactory#load()}. */
   static Config defaults() {
-    return ConfigFactory.defaultOverrides().withFallback(FILES).resolve();
+    Config overrides = ConfigFactory.defaultOverrides();
+    Defaults known = resolved;
+    if (known == null || known.overrides() != overrides) {
+      known = new Defaults(overrides, overrides.withFallback(FILES).resolve());
+      resolved = known;
+    }
+    return known.config();
   }
 
   private record Prepared(Config user, Config config) {}
