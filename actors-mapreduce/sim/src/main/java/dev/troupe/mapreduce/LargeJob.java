@@ -54,7 +54,8 @@ public final class LargeJob {
   /**
    * What a run has taken.
    *
-   * @param heapBytes the most that was in use after a full collection, in the whole JVM
+   * @param heapBytes the most that was in use after a full collection, in the whole JVM; 0 if it
+   *     was not measured
    * @param messageBytes of the largest message that registry or coordinator has sent
    */
   public record Result(
@@ -78,6 +79,7 @@ public final class LargeJob {
 
   private final Size size;
   private final Sim sim;
+  private final boolean measuresHeap;
   private final KryoCodec codec = KryoCodec.of(new MapReduceKryo(), new NetKryo());
   private final Map<String, ModelWorker> workers = new LinkedHashMap<>();
   private Consumer<KryoMessage> registry = message -> {};
@@ -88,9 +90,10 @@ public final class LargeJob {
   private long heapBytes;
   private int messageBytes;
 
-  private LargeJob(Size size, Sim sim) {
+  private LargeJob(Size size, Sim sim, boolean measuresHeap) {
     this.size = size;
     this.sim = sim;
+    this.measuresHeap = measuresHeap;
     ModelWorker.Outputs outputs = new ModelWorker.Outputs(size.maps());
     for (int i = 0; i < size.workers(); i++) {
       Address address =
@@ -119,8 +122,15 @@ public final class LargeJob {
    * @throws AssertionError if the job does not end well, with each task counted once
    */
   public static Result run(Size size, Consumer<String> progress) {
+    return run(size, progress, true);
+  }
+
+  /**
+   * @param measuresHeap at each line of progress, which takes a full collection
+   */
+  static Result run(Size size, Consumer<String> progress, boolean measuresHeap) {
     try (Sim sim = Sim.seeded(1, SimSettings.defaults().withNodeConfig(SETTINGS))) {
-      return new LargeJob(size, sim).run(progress);
+      return new LargeJob(size, sim, measuresHeap).run(progress);
     }
   }
 
@@ -160,16 +170,20 @@ public final class LargeJob {
   }
 
   private String line(Duration begin) {
-    ManagementFactory.getMemoryMXBean().gc();
-    long used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    heapBytes = Math.max(heapBytes, used);
     return String.format(
         Locale.ROOT,
-        "%4d s: %,d map tasks and %,d reduce tasks done, heap %d MB",
+        "%4d s: %,d map tasks and %,d reduce tasks done%s",
         sim.now().minus(begin).toSeconds(),
         status.maps().done(),
         status.reduces().done(),
-        used / 1_000_000);
+        measuresHeap ? ", heap " + measureHeap() / 1_000_000 + " MB" : "");
+  }
+
+  private long measureHeap() {
+    ManagementFactory.getMemoryMXBean().gc();
+    long used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    heapBytes = Math.max(heapBytes, used);
+    return used;
   }
 
   // ---- the coordinator's node

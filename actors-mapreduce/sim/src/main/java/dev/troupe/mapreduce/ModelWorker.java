@@ -159,7 +159,11 @@ final class ModelWorker {
   }
 
   private int count(Step step) {
-    return (int) attempts.values().stream().filter(attempt -> attempt.step == step).count();
+    int count = 0;
+    for (var attempt : attempts.values()) {
+      count += attempt.step == step ? 1 : 0;
+    }
+    return count;
   }
 
   private int busy() {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LargeJobTest {
 
   /** Map tasks of the killed tenth run again, and some of those that ran at the crash. */
-  private static Result run(Size size) {
-    Result result = LargeJob.run(size, System.out::println);
+  private static Result run(Size size, boolean measuresHeap) {
+    Result result = LargeJob.run(size, System.out::println, measuresHeap);
     int tasks = size.maps() + size.reduces();
     assertThat(result.attempts()).isBetween(tasks + 1L, tasks * 12L / 10);
     assertThat(result.end().counters().get(Counters.LOCAL_MAPS))
@@ -27,12 +27,14 @@ class LargeJobTest {
 
   @Test
   void aJobBeyondTheLimitOfTheLastReleaseEndsThroughKillsAndACrash() {
-    run(new Size(20_001, 50, 150));
+    run(new Size(20_001, 50, 150), /* measuresHeap= */ false);
   }
 
   @Test
   @Tag("soak")
   void thePapersJobFitsIntoHalfOfTheSmallestDefaultHeap() {
-    assertThat(run(Size.PAPER).heapBytes()).isLessThan(256L << 20);
+    assertThat(run(Size.PAPER, /* measuresHeap= */ true).heapBytes())
+        .isPositive()
+        .isLessThan(256L << 20);
   }
 }
