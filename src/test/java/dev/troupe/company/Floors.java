@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 
 /** The modules, and who may use each; {@link FloorsTest} checks it. */
 final class Floors {
@@ -18,11 +17,18 @@ final class Floors {
   /** Simulations may share the package of what they play, and are known by their place. */
   private static DescribedPredicate<JavaClass> inSimulationOf(String system) {
     // The jar after `mvn package`, the folder of classes after `mvn test`.
-    Pattern place = Pattern.compile("/actors-" + system + "-sim-|[/-]" + system + "/sim/target/");
+    List<String> places =
+        List.of(
+            "/actors-" + system + "-sim-",
+            "/" + system + "/sim/target/",
+            "-" + system + "/sim/target/");
     return describe(
         "in the simulation of " + system,
         type ->
-            type.getSource().stream().anyMatch(at -> place.matcher(at.getUri().toString()).find()));
+            type.getSource()
+                .map(at -> at.getUri().toString())
+                .filter(at -> places.stream().anyMatch(at::contains))
+                .isPresent());
   }
 
   static final DescribedPredicate<JavaClass> IN_RAFT_SIM = inSimulationOf("raft");
@@ -52,9 +58,11 @@ final class Floors {
     /** The rule asks each floor about both ends of every dependency, so answers are remembered. */
     Floor {
       DescribedPredicate<JavaClass> asked = classes;
-      Map<JavaClass, Boolean> answers = new ConcurrentHashMap<>();
+      Map<String, Boolean> answers = new ConcurrentHashMap<>();
       classes =
-          describe(asked.getDescription(), type -> answers.computeIfAbsent(type, asked::test));
+          describe(
+              asked.getDescription(),
+              type -> answers.computeIfAbsent(type.getName(), key -> asked.test(type)));
     }
 
     static Floor of(String name, String... users) {

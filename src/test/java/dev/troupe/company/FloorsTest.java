@@ -43,6 +43,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,13 +53,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A module uses only those on floors below its own, and behaviours keep away from the outside. */
 @Tag("structure")
 class FloorsTest {
-
-  private static final JavaClasses HOUSE =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(place -> !place.contains("-tests.jar"))
-          .withImportOption(place -> !place.contains("/dev/troupe/testing/"))
-          .importPackages("dev.troupe");
 
   /** Consensus itself, without the typed API, the store and the direct connections. */
   private static final String CONSENSUS_PARTS =
@@ -94,27 +89,45 @@ class FloorsTest {
   private static final DescribedPredicate<JavaClass> SHARED_WITH_A_READING_THREAD =
       simpleName("FileScan");
 
+  private static JavaClasses house;
+
+  @BeforeAll
+  static void readTheClasses() {
+    house =
+        new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(place -> !place.contains("-tests.jar"))
+            .withImportOption(place -> !place.contains("/dev/troupe/testing/"))
+            .importPackages("dev.troupe");
+  }
+
+  /** They take 400 MB, which every full collection during later tests would go through. */
+  @AfterAll
+  static void freeTheClasses() {
+    house = null;
+  }
+
   @Test
   void everyModuleStandsOnTheFloorsBelow() {
-    Architectures.LayeredArchitecture house =
+    Architectures.LayeredArchitecture layers =
         layeredArchitecture().consideringOnlyDependenciesInLayers();
     for (Floor floor : FLOORS) {
-      house = house.layer(floor.name()).definedBy(floor.classes());
+      layers = layers.layer(floor.name()).definedBy(floor.classes());
     }
     for (Floor floor : FLOORS) {
-      var above = house.whereLayer(floor.name());
-      house =
+      var above = layers.whereLayer(floor.name());
+      layers =
           floor.users().length == 0
               ? above.mayNotBeAccessedByAnyLayer()
               : above.mayOnlyBeAccessedByLayers(floor.users());
     }
-    house.check(HOUSE);
+    layers.check(house);
   }
 
   /** Else the rule above would say nothing about it. */
   @Test
   void everyClassIsOnAFloor() {
-    assertThat(HOUSE)
+    assertThat(house)
         .allMatch(type -> FLOORS.stream().anyMatch(floor -> floor.classes().test(type)));
   }
 
@@ -130,7 +143,7 @@ class FloorsTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.troupe..cluster..")
-        .check(HOUSE);
+        .check(house);
   }
 
   @Test
@@ -145,7 +158,7 @@ class FloorsTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.troupe.testkit..")
-        .check(HOUSE);
+        .check(house);
   }
 
   @Test
@@ -155,14 +168,14 @@ class FloorsTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.troupe.raft.kv..", "dev.troupe.raft.redis..")
-        .check(HOUSE);
+        .check(house);
     noClasses()
         .that()
         .resideInAPackage("dev.troupe.raft.kv..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.troupe.raft.redis..", "io.netty..")
-        .check(HOUSE);
+        .check(house);
   }
 
   @Test
@@ -206,7 +219,7 @@ class FloorsTest {
 
   private static void keepApart(
       DescribedPredicate<JavaClass> these, DescribedPredicate<JavaClass> unknown) {
-    noClasses().that(these).should().dependOnClassesThat(unknown).check(HOUSE);
+    noClasses().that(these).should().dependOnClassesThat(unknown).check(house);
   }
 
   /** Packages can form a cycle although their files do not, so they have rules of their own. */
@@ -241,12 +254,17 @@ class FloorsTest {
             return packages;
           }
         };
-    slices().assignedFrom(parts).should().beFreeOfCycles().check(HOUSE);
+    slices().assignedFrom(parts).should().beFreeOfCycles().check(house);
+  }
+
+  /** Each package right below this one is a part, with all that lies in it. */
+  private static void partsFormNoCycle(String parent) {
+    formNoCycle(Pattern.quote(parent + ".") + "(\\w+).*");
   }
 
   @Test
   void packagesOfTheS3PortFormNoCycle() {
-    slices().matching("dev.troupe.gfs.s3.(*)..").should().beFreeOfCycles().check(HOUSE);
+    partsFormNoCycle("dev.troupe.gfs.s3");
   }
 
   /** A system's own package and its roles may use each other, and the roles may not. */
@@ -264,7 +282,7 @@ class FloorsTest {
         "frangipani.petal"
       })
   void theRolesOfASystemFormNoCycle(String system) {
-    slices().matching("dev.troupe." + system + ".(*)..").should().beFreeOfCycles().check(HOUSE);
+    partsFormNoCycle("dev.troupe." + system);
   }
 
   @Test
@@ -338,7 +356,7 @@ class FloorsTest {
         .orShould()
         .dependOnClassesThat()
         .areAssignableTo(Thread.class)
-        .check(HOUSE);
+        .check(house);
   }
 
   @Test
@@ -349,7 +367,7 @@ class FloorsTest {
             PLAYED.and(not(SHARED_WITH_A_WRITING_THREAD)).and(not(SHARED_WITH_A_READING_THREAD)))
         .should()
         .haveModifier(JavaModifier.SYNCHRONIZED)
-        .check(HOUSE);
+        .check(house);
   }
 
   /** Class files do not tell of blocks in a way that a rule can see, so this reads the sources. */
@@ -384,13 +402,13 @@ class FloorsTest {
         .should()
         .dependOnClassesThat()
         .haveFullyQualifiedName("com.typesafe.config.Config")
-        .check(HOUSE);
+        .check(house);
   }
 
   /** Else the rules on time and locks would say nothing about them. */
   @Test
   void thePartsOfEachRoleArePlayed() {
-    assertThat(HOUSE.that(PLAYED))
+    assertThat(house.that(PLAYED))
         .extracting(JavaClass::getName)
         .contains(
             "dev.troupe.gfs.master.VolatileState",
@@ -401,6 +419,6 @@ class FloorsTest {
   /** Else the rules above would say nothing about it. */
   @Test
   void theSimulationIsFoundByItsPlace() {
-    assertThat(HOUSE.that(IN_RAFT_SIM)).anyMatch(type -> type.getSimpleName().equals("RaftWorld"));
+    assertThat(house.that(IN_RAFT_SIM)).anyMatch(type -> type.getSimpleName().equals("RaftWorld"));
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The API is what the manual shows, with the types that those signatures need. */
 @Tag("structure")
@@ -37,18 +38,18 @@ class ApiTest {
   private static Api api;
 
   @BeforeAll
-  static void read() throws IOException {
+  static void read(@TempDir Path folder) throws IOException {
     page = ApiPage.read();
     libraries = Library.allIn(Library.ROOT);
     for (Library library : libraries) {
       library.files().forEach(name -> artifactOfType.put(name, library.artifact()));
     }
     JavaClasses compiled =
-        new ClassFileImporter()
-            .importPaths(
-                libraries.stream()
-                    .map(library -> library.folder().resolve("target/classes/dev/troupe"))
-                    .toList());
+        Signatures.of(
+            libraries.stream()
+                .map(library -> library.folder().resolve("target/classes/dev/troupe"))
+                .toList(),
+            folder.resolve("signatures.jar"));
     api =
         new Api(
             compiled.stream()
