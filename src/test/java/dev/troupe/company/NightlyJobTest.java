@@ -3,6 +3,7 @@ package dev.troupe.company;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.net.Daemons;
 import dev.troupe.testing.Shared;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,14 +47,25 @@ class NightlyJobTest {
             .map(word -> "'" + word + "'")
             .collect(Collectors.joining(" "));
     Path troupe = folder.resolve("troupe");
+    WarmCommands warm = WarmCommands.in(folder.resolve("warm"));
     Files.writeString(
-        troupe, "#!/bin/sh\nexec " + java + " \"$@\" --data '" + node.data() + "' >&2\n");
+        troupe,
+        """
+        #!/bin/sh
+        exec >&2
+        set -- "$@" --data '%s'
+        %s
+        exec %s "$@"
+        """
+            .formatted(node.data(), warm.script(), java));
     assertThat(troupe.toFile().setExecutable(true)).isTrue();
     // conda-forge's DuckDB does not load its extension for S3 by itself, nor is that signed.
     String script =
-        "duckdb() { '%s' -unsigned -cmd 'LOAD httpfs' \"$@\"; }\n".formatted(DUCKDB)
+        "trap '%s' EXIT\n".formatted(warm.end())
+            + "duckdb() { '%s' -unsigned -cmd 'LOAD httpfs' \"$@\"; }\n".formatted(DUCKDB)
             + commands.substring(UP.length()).replace("17413", s3);
     ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script);
+    Daemons.start("warm-commands", warm::serve);
     String out = Cli.start(shell.directory(folder.toFile())).await().expect(0).out();
 
     String first = "2026-12-01,19.50";

@@ -3,6 +3,7 @@ package dev.troupe.company.guides;
 import dev.troupe.app.options.ClusterOptions;
 import dev.troupe.company.ProjectFiles;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,8 @@ class NightlyTablesGuideTest {
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|[\\d,]+ bytes|\\S*/\\.config");
 
   @Test
-  void aCorrectedNightComesBackFromTheBackup(@TempDir Path folder) throws IOException {
+  void aCorrectedNightComesBackFromTheBackup(@TempDir Path folder)
+      throws IOException, URISyntaxException {
     Terminal.needs(
         Terminal.succeeds(
             "PATH=$PATH:/usr/sbin:/sbin; command -v bwrap && "
@@ -50,6 +52,7 @@ class NightlyTablesGuideTest {
                 + " ip link add switch type bridge"),
         "root on Linux, and ip and bwrap of scripts/install-test-tools");
     Terminal terminal = new Terminal(folder);
+    terminal.keepCommandsWarm();
     terminal.export("TROUPE", terminal.installTroupe(ClusterOptions.DEFAULT_BASE_PORT));
     terminal.export("MACHINES", Files.createDirectory(folder.resolve("machines")));
     terminal.export("MACHINES_SH", ProjectFiles.ROOT.resolve("scripts/trials/machines.sh"));

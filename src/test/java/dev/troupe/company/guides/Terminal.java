@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.troupe.app.local.NodeLauncher;
 import dev.troupe.company.Cli;
 import dev.troupe.company.QuickStart;
+import dev.troupe.company.WarmCommands;
 import dev.troupe.company.guides.GuidePage.Step;
+import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,10 +28,16 @@ final class Terminal {
 
   private static final Pattern NOTHING = Pattern.compile("(?!)");
 
+  /** A node fills these files at its first start. */
+  private static final String SMALL_JOURNAL =
+      "-Dtroupe.journal.reserve-bytes=4MiB -Dtroupe.journal.segment-bytes=8MiB";
+
   private final Path folder;
   private final ProcessBuilder shell = new ProcessBuilder();
   private final List<String> wrapper = new ArrayList<>();
   private String prelude = "";
+  private String warmScript = "";
+  private String warmStart = "";
 
   Terminal(Path folder) throws IOException {
     this.folder = folder;
@@ -58,6 +67,30 @@ final class Terminal {
     return folder.resolve("home");
   }
 
+  /**
+   * Lets {@link #installTroupe} use {@link WarmCommands}, for a page whose reader stays in one
+   * folder. Their JVM is the shell's child, so it has the reader's network and home.
+   */
+  void keepCommandsWarm() throws IOException, URISyntaxException {
+    Path pipes = folder.resolve("warm");
+    warmScript = WarmCommands.in(pipes).script();
+    List<String> java =
+        QuickStart.java(
+            "-Xmx512m",
+            QuickStart.ROOM_FOR_CLASSES,
+            QuickStart.LATE_COMPILER,
+            "-Dlogback.configurationFile=troupe-logback-silent.xml");
+    Path tests =
+        Path.of(WarmCommands.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Stream<String> own =
+        Stream.of(
+            "-cp",
+            QuickStart.classPath() + File.pathSeparator + tests,
+            WarmCommands.class.getName(),
+            pipes.toString());
+    warmStart = quoted(Stream.concat(java.stream().limit(java.indexOf("-cp")), own)) + " >&2 &\n";
+  }
+
   /** Writes a {@code troupe} into the first folder, whose {@code up} takes these ports. */
   Path installTroupe(int basePort) throws IOException {
     String ofNodes =
@@ -69,11 +102,13 @@ final class Terminal {
             String.join(" ", QuickStart.hugePages()),
             QuickStart.ROOM_FOR_CLASSES,
             QuickStart.SMALL_HOST_KEY,
+            SMALL_JOURNAL,
             QuickStart.nativeLibrary());
     List<String> java = QuickStart.java("-Dtroupe.classes=" + QuickStart.archive());
     String script =
         """
         #!/bin/sh
+        %6$s
         options=%5$s
         case $1 in
           node) options='%1$s' ;;
@@ -86,7 +121,8 @@ final class Terminal {
                 basePort,
                 java.get(0),
                 quoted(java.stream().skip(1)),
-                QuickStart.LATE_COMPILER);
+                QuickStart.LATE_COMPILER,
+                warmScript);
     Path troupe = Files.writeString(start().resolve("troupe"), script);
     assertThat(troupe.toFile().setExecutable(true)).isTrue();
     return troupe;
@@ -96,9 +132,17 @@ final class Terminal {
     return words.map(word -> "'" + word + "'").collect(joining(" "));
   }
 
-  /** The page's own JVMs live for seconds, too. */
+  /** The page's own JVMs live for seconds, too, and spend much of that on verifying classes. */
   void startJavaQuickly() {
-    export("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    export(
+        "JAVA_TOOL_OPTIONS",
+        String.join(
+            " ",
+            "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms256m",
+            "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote",
+            QuickStart.ROOM_FOR_CLASSES,
+            "-XX:CompileThresholdScaling=2",
+            String.join(" ", QuickStart.hugePages())));
   }
 
   void export(String name, Object value) {
@@ -145,6 +189,7 @@ final class Terminal {
   private Cli.Outcome run(List<Step> steps) throws IOException {
     StringBuilder script = new StringBuilder("set -euo pipefail\nexec < /dev/null\n" + prelude);
     script.append("trap 'kill -KILL $(jobs -p) 2> /dev/null || true' EXIT\n");
+    script.append(warmStart);
     for (int i = 0; i < steps.size(); i++) {
       script.append("echo \"step %s begins after $SECONDS s\" >&2\n".formatted(i));
       script.append("{\n%s} > '%s'\n".formatted(steps.get(i).commands(), outputOf(i)));
