@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.company.Cli;
+import dev.troupe.company.InJvmNodes;
 import dev.troupe.company.QuickStart;
+import dev.troupe.company.TestCluster;
 import dev.troupe.testing.Await;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A chain with a key outlives kill -9 of its command, of its driver's node, and of all nodes. */
 @Tag("slow")
 @Tag("mapreduce")
+@Tag("cluster")
 @Tag("processes")
 class BackgroundChainFaultsTest {
 
@@ -65,7 +68,11 @@ class BackgroundChainFaultsTest {
   @Test
   void noStepRunsTwice() throws IOException {
     Path jar = UserJobs.compile(folder, "Gated", GATED);
-    try (Trio trio = new Trio(folder).withFilesAndJobs().startAll()) {
+    Trio trio = new Trio(folder).withFilesAndJobs().with("troupe.journal.reserve-bytes = 4 MiB");
+    TestCluster cluster = trio.asCluster();
+    try (trio;
+        InJvmNodes nodes = new InJvmNodes(cluster)) {
+      nodes.except(1, 2, 3).up();
       Commands troupe = new Commands(trio);
       troupe.awaitServices();
       troupe.run("gfs", "put", Files.writeString(folder.resolve("text"), "a\n"), "/text").ok();
@@ -89,15 +96,18 @@ class BackgroundChainFaultsTest {
       }
       long driving = Long.parseLong(notes("drivers").get(0));
       int node =
-          Trio.ALL.stream().filter(i -> trio.process(i).pid() == driving).findFirst().orElseThrow();
-      trio.process(node).kill9();
+          Trio.ALL.stream()
+              .filter(i -> trio.awaitValue(i, "/pid").asLong() == driving)
+              .findFirst()
+              .orElseThrow();
+      cluster.kill(node + 1);
       Files.createFile(folder.resolve("open-1"));
       awaitNote("after-2");
 
-      Trio.ALL.stream().filter(i -> i != node).forEach(i -> trio.process(i).kill9());
+      Trio.ALL.stream().filter(i -> i != node).forEach(i -> cluster.kill(i + 1));
       Files.createFile(folder.resolve("open-2"));
       Files.createFile(folder.resolve("open-3"));
-      Trio.ALL.forEach(trio::start);
+      nodes.except().up();
       trio.awaitWhole();
       troupe.awaitServices();
 

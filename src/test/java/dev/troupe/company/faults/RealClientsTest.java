@@ -3,6 +3,7 @@ package dev.troupe.company.faults;
 import static dev.troupe.testing.TimeFactor.dilated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.company.InJvmNodes;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.LettuceFutures;
 import io.lettuce.core.RedisFuture;
@@ -11,6 +12,7 @@ import io.lettuce.core.ScanIterator;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ import redis.clients.jedis.params.SetParams;
  */
 @Tag("store")
 @Tag("client")
+@Tag("cluster")
 @Tag("processes")
 class RealClientsTest {
   private static final Duration LIMIT = dilated(Duration.ofSeconds(30));
@@ -47,15 +50,21 @@ class RealClientsTest {
 
   @TempDir static Path folder;
   private static Trio trio;
+  private static InJvmNodes nodes;
 
   @BeforeAll
-  static void startNodes() {
-    trio = new Trio(folder).startAll();
+  static void startNodes() throws IOException {
+    trio = new Trio(folder);
+    nodes = new InJvmNodes(trio.asCluster());
+    nodes.up();
+    trio.awaitWhole();
   }
 
   @AfterAll
   static void stopNodes() {
-    if (trio != null) {
+    try {
+      nodes.close();
+    } finally {
       trio.close();
     }
   }

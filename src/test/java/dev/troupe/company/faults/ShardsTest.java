@@ -3,6 +3,8 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.company.InJvmNodes;
+import dev.troupe.company.TestCluster;
 import dev.troupe.testing.Await;
 import io.lettuce.core.ScanIterator;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -38,10 +40,13 @@ import redis.clients.jedis.resps.ScanResult;
 @Tag("slow")
 @Tag("store")
 @Tag("client")
+@Tag("cluster")
 @Tag("processes")
 class ShardsTest {
   @TempDir static Path folder;
   private static Trio trio;
+  private static TestCluster cluster;
+  private static InJvmNodes nodes;
   private static Commands troupe;
 
   private Jedis plain;
@@ -50,8 +55,11 @@ class ShardsTest {
   static void grow() throws IOException {
     trio =
         new Trio(folder)
-            .with("troupe.redis.request-timeout = 20 s, troupe.shards.transfer-pause = 1 ms")
-            .startAll();
+            .with("troupe.redis.request-timeout = 20 s, troupe.shards.transfer-pause = 1 ms");
+    cluster = trio.asCluster();
+    nodes = new InJvmNodes(cluster).except(3);
+    nodes.up();
+    trio.awaitWhole();
     troupe = new Commands(trio);
     troupe.run("kv", "put", "a", "from before", "--timeout=60").ok();
     assertThat(troupe.run("shards", "join", "kv2", "KV3").ok().out())
@@ -87,7 +95,11 @@ class ShardsTest {
 
   @AfterAll
   static void stop() {
-    trio.close();
+    try {
+      nodes.close();
+    } finally {
+      trio.close();
+    }
   }
 
   @BeforeEach
@@ -205,7 +217,7 @@ class ShardsTest {
   void aKilledNodeShowsAsFailed_andTheOthersSpeakForItsSlots() {
     List<String> keys = threeHundredKeys();
     String dead = "127.0.0.1:" + slotsPort(2);
-    trio.process(2).kill9();
+    cluster.kill(3);
     try {
       awaitMasters(List.of(0, 1));
       assertThat(with(0, Jedis::clusterNodes))
@@ -215,7 +227,7 @@ class ShardsTest {
           .containsExactly("online", "online", "fail");
       assertJedisSeesOnce(keys, trio.redisPort(0));
     } finally {
-      trio.start(2);
+      nodes.except().up();
       trio.awaitWhole();
     }
     awaitMasters(Trio.ALL);

@@ -112,6 +112,16 @@ public final class Trio implements AutoCloseable {
     return links;
   }
 
+  /**
+   * Writes roles and settings for nodes that are started as by {@code up}, not by {@link #start}.
+   * They have no {@link #process} here.
+   */
+  TestCluster asCluster() throws IOException {
+    Files.writeString(
+        folder.resolve("troupe.conf"), "troupe.node { %s }\n%s".formatted(roles, settings));
+    return cluster;
+  }
+
   /** Starts them all and waits until they serve; whatever was started is ended if they do not. */
   public Trio startAll() {
     try {
@@ -332,7 +342,7 @@ public final class Trio implements AutoCloseable {
 
   /** No node ends by itself, whatever is done to it. */
   public void checkAlive(int i) {
-    if (!processes[i].isAlive()) {
+    if (processes[i] != null && !processes[i].isAlive()) {
       throw new AssertionError("n" + (i + 1) + " has ended by itself: " + processes[i].lines());
     }
   }
