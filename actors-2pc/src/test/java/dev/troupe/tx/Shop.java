@@ -51,7 +51,7 @@ public final class Shop {
     String usual =
         """
         pekko.persistence { journal.plugin = troupe.journal, snapshot-store.plugin = troupe.snapshot-store }
-        troupe.journal.reserve-bytes = 4 MiB
+        troupe.journal { segment-bytes = 1 MiB, group-bytes = 256 KiB, reserve-bytes = 0 }
         troupe.tx { time-limit = 60s, vote-timeout = 30s, resend-interval = 20ms, snapshot-events = 3 }
         troupe.tx.commit-timeout = 200ms # tests hold commits back
         """;
