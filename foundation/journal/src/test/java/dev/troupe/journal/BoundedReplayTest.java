@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A history that is larger than the heap of 256 MB, and an event handler that is slow. */
+/** A history that is larger than the heap, and an event handler that is slow. */
 @Order(1)
 @Tag("processes")
 class BoundedReplayTest {
@@ -46,17 +46,17 @@ class BoundedReplayTest {
   @Test
   @Tag("slow")
   void largeEvents() throws Exception {
-    recover(24_000, 12_000);
+    recover(12_000, 12_000, 128);
   }
 
   @Test
   @Tag("soak")
   void oneAndAHalfMillionEvents() throws Exception {
-    recover(1_500_000, 256);
+    recover(1_500_000, 256, 256);
   }
 
-  private void recover(int events, int bytes) throws Exception {
-    String said = ChildJvm.run(getClass(), Map.of(), dir, events, bytes);
+  private void recover(int events, int bytes, int heapMebibytes) throws Exception {
+    String said = ChildJvm.runWithHeap(heapMebibytes, getClass(), Map.of(), dir, events, bytes);
     System.out.print(said);
     assertThat(said).contains("recovered " + events + " events");
   }

@@ -18,11 +18,17 @@ final class ChildJvm {
   /** Returns all that it printed; it has to end well. */
   static String run(Class<?> main, Map<String, String> environment, Object... args)
       throws Exception {
+    return runWithHeap(256, main, environment, args);
+  }
+
+  static String runWithHeap(
+      int mebibytes, Class<?> main, Map<String, String> environment, Object... args)
+      throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of(
-            "-Xmx256m",
+            "-Xmx" + mebibytes + "m",
             "--enable-native-access=ALL-UNNAMED",
             "-Dsun.misc.unsafe.memory.access=allow",
             "-XX:+UseSerialGC",
