@@ -220,12 +220,22 @@ final class HadoopSuites {
 
   static class Open extends AbstractContractOpenTest {
     @Override
+    protected Configuration createConfiguration() {
+      return HadoopClients.defaults();
+    }
+
+    @Override
     protected AbstractFSContract createContract(Configuration conf) {
       return new Contract();
     }
   }
 
   static class PathHandle extends AbstractContractPathHandleTest {
+    @Override
+    protected Configuration createConfiguration() {
+      return HadoopClients.defaults();
+    }
+
     @Override
     protected AbstractFSContract createContract(Configuration conf) {
       return new Contract();
@@ -254,6 +264,11 @@ final class HadoopSuites {
   }
 
   static class Seek extends AbstractContractSeekTest {
+    @Override
+    protected Configuration createConfiguration() {
+      return HadoopClients.defaults();
+    }
+
     @Override
     protected AbstractFSContract createContract(Configuration conf) {
       return new Contract();
