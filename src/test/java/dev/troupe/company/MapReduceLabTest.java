@@ -35,11 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tests of a well-known course's first lab, by their names, on real processes: three nodes, of
- * which two have a worker for one task at a time.
+ * The tests of a well-known course's first lab, by their names, on three nodes, of which two have a
+ * worker for one task at a time. The one that is killed is a process.
  */
 @Tag("slow")
 @Tag("mapreduce")
+@Tag("cluster")
 @Tag("processes")
 class MapReduceLabTest {
 
@@ -47,6 +48,7 @@ class MapReduceLabTest {
 
   @TempDir static Path folder;
   private static TestCluster cluster;
+  private static InJvmNodes nodes;
   private static Path texts;
   private static Path jar;
 
@@ -62,7 +64,8 @@ class MapReduceLabTest {
         troupe.mapreduce { slots = 1, slow-least = 60s }
         """);
     cluster = new TestCluster(data, 3);
-    cluster.executeUp().expect(0);
+    nodes = new InJvmNodes(cluster).except(2);
+    nodes.up();
     jar = jarOf(folder.resolve("lab.jar"), "dev/troupe/company/lab");
     texts = Files.createDirectories(folder.resolve("texts"));
     Random random = new Random(1);
@@ -98,6 +101,7 @@ class MapReduceLabTest {
   @AfterAll
   static void stop() {
     try (TestCluster closed = cluster) {
+      nodes.close();
       closed.down();
     }
   }
@@ -212,7 +216,7 @@ class MapReduceLabTest {
         CompletableFuture.supplyAsync(() -> cluster.execute(words));
     cluster.await("n2 has a task", status -> begun(status.at("/nodes/1")) > before);
     cluster.kill(2);
-    cluster.executeUp().expect(0);
+    nodes.except().up();
     job.get(Cli.LIMIT.toSeconds(), TimeUnit.SECONDS).expect(0);
     assertThat(result("/" + Crashing.class.getSimpleName()))
         .isEqualTo(sequentially(new WordCount()));
