@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("mapreduce")
 @Tag("client")
 @Tag("processes")
+@Order(SharedNode.LAST)
 class NightlyJobTest {
   @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("mapreduce")
 @Tag("processes")
 @Tag("slow")
+@Order(SharedNode.LAST)
 class PipelineRunnersTest {
   @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("mapreduce")
 @Tag("processes")
+@Order(SharedNode.LAST)
 class RepeatedAppendTest {
   @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 final class SharedNode implements AutoCloseable {
   static final Shared<SharedNode> INSTANCE = new Shared<>(SharedNode::new);
 
+  /** The order of the classes that use it. It lives to the end, and is not free while idle. */
+  static final int LAST = Integer.MAX_VALUE;
+
   final TestCluster cluster;
 
   private SharedNode() throws IOException {

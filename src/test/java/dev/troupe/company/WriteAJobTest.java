@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The jobs of the page "Write a job" are compiled from the page, and run as it says. */
 @Tag("mapreduce")
 @Tag("processes")
+@Order(SharedNode.LAST)
 class WriteAJobTest {
   @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the manual's pipeline from its source, and a pipeline that is too large for its heap. */
 @Tag("mapreduce")
 @Tag("processes")
+@Order(SharedNode.LAST)
 class WriteAPipelineTest {
   @RegisterExtension static final Shared<SharedNode> NODE = SharedNode.INSTANCE;
 
