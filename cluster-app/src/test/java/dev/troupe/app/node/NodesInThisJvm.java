@@ -46,9 +46,20 @@ public final class NodesInThisJvm {
 
   private static final Duration LIMIT = dilated(Duration.ofSeconds(60));
 
-  /** Filling 64 MiB with random bytes is much of a node's start. */
-  public static final Config CHEAPER =
-      ConfigFactory.parseString("troupe.journal.reserve-bytes = 4 MiB");
+  /**
+   * Filling the journal's files is much of a node's start, and heartbeats are most of what it does
+   * while it waits.
+   */
+  private static final Config CHEAPER =
+      ConfigFactory.parseString(
+          """
+          troupe.journal { reserve-bytes = 4 MiB, segment-bytes = 8 MiB }
+          troupe.raft {
+            heartbeat-interval = 250 ms
+            election-timeout-min = 1000 ms
+            election-timeout-max = 1500 ms
+          }
+          """);
 
   private final SortedMap<Integer, NodeRuntime> nodes = new TreeMap<>();
   private final SortedMap<Integer, CompletableFuture<Void>> lives = new TreeMap<>();
@@ -129,8 +140,19 @@ public final class NodesInThisJvm {
     lives.values().forEach(life -> life.getNow(null));
   }
 
+  /** A node's settings, with cheaper values for those that it leaves at their defaults. */
+  public static Config load(Path file) {
+    Config config = NodeConfig.load(file);
+    for (var cheaper : CHEAPER.entrySet()) {
+      if (config.getValue(cheaper.getKey()).origin().resource() != null) {
+        config = config.withValue(cheaper.getKey(), cheaper.getValue());
+      }
+    }
+    return config;
+  }
+
   public void begin(int index, Place place) {
-    var config = CHEAPER.withFallback(NodeConfig.load(place.configFile()));
+    var config = load(place.configFile());
     NodeRuntime node =
         new NodeRuntime(config, NodeSettings.of(config), factory, chosen -> said.add(place.name()));
     nodes.put(index, node);

@@ -8,7 +8,6 @@ import dev.troupe.app.backup.LiveCluster;
 import dev.troupe.app.login.AdminFile;
 import dev.troupe.app.login.AdminTunnel;
 import dev.troupe.app.node.AllServices;
-import dev.troupe.app.node.NodeConfig;
 import dev.troupe.app.node.NodeRuntime;
 import dev.troupe.app.node.NodesInThisJvm;
 import dev.troupe.app.node.Unhurried;
@@ -60,8 +59,7 @@ public class AdminPortTest {
 
   /** Runs the only node of a folder of {@code init} in this JVM, and waits until it is well. */
   public static NodeRuntime startNode(Path top) throws Exception {
-    Config config =
-        NodesInThisJvm.CHEAPER.withFallback(NodeConfig.load(top.resolve("n1/node.conf")));
+    Config config = NodesInThisJvm.load(top.resolve("n1/node.conf"));
     CompletableFuture<Void> serves = new CompletableFuture<>();
     NodeRuntime node =
         new NodeRuntime(
