@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -36,7 +37,7 @@ final class ModelNode {
   final List<Beacon> inbox = new ArrayList<>();
   private Formation formation = new Formation();
   private SortedMap<Incarnation, Standing> view = new TreeMap<>();
-  private final Map<String, Beacon> heard = new HashMap<>();
+  private final SortedMap<String, Beacon> heard = new TreeMap<>();
   private final Map<String, Long> heardAt = new HashMap<>();
   private final Map<String, Long> complaints = new HashMap<>();
 
@@ -82,31 +83,29 @@ final class ModelNode {
   }
 
   Beacon beacon() {
-    Sight sight = sight(0, false, Set.of(), Set.of());
-    return new Beacon(
-        self, term, sight.isInCluster() ? sight.cluster() : new TreeSet<>(), formation.invited());
+    SortedSet<Incarnation> counting =
+        view.containsKey(self) ? Sight.counting(view) : new TreeSet<>();
+    return new Beacon(self, term, counting, formation.invited());
   }
 
-  List<Formation.Step> look(long now, boolean first, Set<String> known, Set<String> removed) {
-    heardAt.values().removeIf(at -> now - at > FRESH);
-    heard.keySet().retainAll(heardAt.keySet());
+  List<Formation.Step> look(long now, boolean first, SortedSet<String> known, Set<String> removed) {
+    if (heardAt.values().removeIf(at -> now - at > FRESH)) {
+      heard.keySet().retainAll(heardAt.keySet());
+    }
     complaints.values().removeIf(at -> now - at > FRESH);
-    return formation.look(sight(now, first, known, removed));
-  }
-
-  private Sight sight(long now, boolean first, Set<String> known, Set<String> removed) {
-    return new Sight(
-        now * 1_000_000,
-        self,
-        term,
-        view,
-        first,
-        new TreeMap<>(heard),
-        new TreeSet<>(known),
-        removed,
-        Set.copyOf(complaints.keySet()),
-        quarantined,
-        List.of());
+    return formation.look(
+        new Sight(
+            now * 1_000_000,
+            self,
+            term,
+            view,
+            first,
+            new TreeMap<>(heard),
+            known,
+            removed,
+            complaints.isEmpty() ? Set.of() : Set.copyOf(complaints.keySet()),
+            quarantined,
+            List.of()));
   }
 
   @Override

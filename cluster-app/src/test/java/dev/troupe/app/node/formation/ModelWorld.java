@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -33,6 +33,7 @@ final class ModelWorld {
   private final Set<String> removed = new TreeSet<>();
   private final Set<String> cuts = new HashSet<>();
   private final Map<Pair, Long> missing = new HashMap<>();
+  private final Map<ModelNode, SortedSet<String>> known = new HashMap<>();
   private final Random random;
   private final boolean raftNeedsArtery;
   private long now;
@@ -109,6 +110,7 @@ final class ModelWorld {
   void remove(String name) {
     voters.remove(name);
     removed.add(name);
+    known.clear();
     nodes.get(name).term = 0;
   }
 
@@ -181,10 +183,10 @@ final class ModelWorld {
   }
 
   private Set<ModelCluster> clusters() {
-    return nodes.values().stream()
-        .map(node -> node.cluster)
-        .filter(Objects::nonNull)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+    Set<ModelCluster> clusters = new LinkedHashSet<>();
+    nodes.values().forEach(node -> clusters.add(node.cluster));
+    clusters.remove(null);
+    return clusters;
   }
 
   private List<ModelNode> others(ModelNode node) {
@@ -212,30 +214,37 @@ final class ModelWorld {
     return votes > voters.size() / 2;
   }
 
+  private boolean canLead(ModelNode node) {
+    return voters.contains(node.address) && hasMajority(node);
+  }
+
   private void elect() {
-    List<ModelNode> able =
-        awake().stream()
-            .filter(node -> voters.contains(node.address) && hasMajority(node))
-            .toList();
-    boolean isLed = able.stream().anyMatch(node -> node.term == terms && terms > 0);
+    List<ModelNode> awake = awake();
+    boolean isLed = false;
+    for (ModelNode node : awake) {
+      isLed |= node.term == terms && terms > 0 && canLead(node);
+    }
     if (isLed) {
       leaderless = now;
     } else if (now - leaderless >= ELECTION) {
-      awake().forEach(node -> node.term = 0); // also one that was cut off: it steps down by itself
+      List<ModelNode> able = awake.stream().filter(this::canLead).toList();
+      awake.forEach(node -> node.term = 0); // also one that was cut off: it steps down by itself
       if (!able.isEmpty()) {
         able.get(random.nextInt(able.size())).term = ++terms;
       }
     }
-    awake().stream().filter(node -> node.term < terms && isLed).forEach(node -> node.term = 0);
+    for (ModelNode node : awake) {
+      if (isLed && node.term < terms) {
+        node.term = 0;
+      }
+    }
   }
 
   // ---- Pekko's cluster
 
   private void gossip(ModelCluster cluster) {
-    List<ModelNode> members =
-        awake().stream()
-            .filter(node -> node.cluster == cluster && cluster.members.containsKey(node.self))
-            .toList();
+    List<ModelNode> members = awake();
+    members.removeIf(node -> node.cluster != cluster || !cluster.members.containsKey(node.self));
     Set<Incarnation> lost = new HashSet<>(cluster.ended);
     lost.retainAll(cluster.members.keySet());
     for (ModelNode observer : members) {
@@ -257,6 +266,7 @@ final class ModelWorld {
         node.quarantined.addAll(gone);
       }
     }
+    var view = cluster.view(lost);
     for (ModelNode node : members) {
       if (node.cluster != cluster) {
         continue;
@@ -268,7 +278,7 @@ final class ModelWorld {
           node.cluster = before;
         }
       } else if (cluster.members.containsKey(node.self)) {
-        node.see(cluster.view(lost));
+        node.see(view);
       }
     }
   }
@@ -290,7 +300,9 @@ final class ModelWorld {
                 && passes(node, observer);
     Pair pair = new Pair(observer.self, member);
     if (answers) {
-      missing.remove(pair);
+      if (!missing.isEmpty()) {
+        missing.remove(pair);
+      }
       return false;
     }
     return now - missing.computeIfAbsent(pair, first -> now) >= LOST;
@@ -310,16 +322,21 @@ final class ModelWorld {
       ask(node);
     }
     boolean first = node.cluster != null && firstHeardBy(node) == node;
-    Set<String> known = new TreeSet<>(nodes.keySet());
-    known.removeAll(removed);
-    known.remove(node.address);
-    for (Formation.Step step : node.look(now, first, known, removed)) {
+    SortedSet<String> others = known.computeIfAbsent(node, this::knownTo);
+    for (Formation.Step step : node.look(now, first, others, removed)) {
       carryOut(node, step);
     }
     if (now % 1_000 == 0) {
       Beacon beacon = node.beacon();
       others(node).forEach(other -> send(node, other, beacon));
     }
+  }
+
+  private SortedSet<String> knownTo(ModelNode node) {
+    SortedSet<String> others = new TreeSet<>(nodes.keySet());
+    others.removeAll(removed);
+    others.remove(node.address);
+    return java.util.Collections.unmodifiableSortedSet(others);
   }
 
   private ModelNode firstHeardBy(ModelNode node) {

@@ -47,6 +47,8 @@ public final class Browser implements AutoCloseable {
           "--disable-sync",
           "--disable-extensions",
           "--disable-smooth-scrolling",
+          // The window's own parts are web pages too, with a process to render them.
+          "--disable-features=InitialWebUI,PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup",
           "--no-proxy-server",
           "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
 

@@ -93,60 +93,45 @@ class SftpHostKeysTest {
   }
 
   @Test
-  void aClusterThatIsOlderThanTheBackupKeepsItsKeys(@TempDir Path second) throws Exception {
-    String backup = data.resolve("backup").toString();
-    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
-    NodesInThisJvm.configure(second, "troupe.node.roles = [store, gfs, frangipani]");
-    NodesInThisJvm nodes = new NodesInThisJvm(data, 1, AllServices::start);
-    Place node = nodes.places().get(0);
-    try (Socket early = connect(node)) {
-      nodes.remember();
-      List<String> pinned = publicKeys(node, early);
-      NodesInThisJvm other = new NodesInThisJvm(second, 1, AllServices::start);
-      try {
-        other.remember();
-        new Commands(second).run(0, "backup", "--only", "frangipani", backup);
+  void aRestoreReplacesTheKeysOnlyOfAClusterThatIsNewerThanTheBackup(@TempDir Path second)
+      throws Exception {
+    String first = data.resolve("backup").toString();
+    String later = second.resolve("backup").toString();
+    NodesInThisJvm older = startAlone(data);
+    try {
+      new Commands(data).run(0, "backup", "--only", "frangipani", first);
+      NodesInThisJvm newer = startAlone(second);
+      Place old = older.places().get(0);
+      Place fresh = newer.places().get(0);
+      try (Socket toOld = connect(old);
+          Socket toFresh = connect(fresh)) {
+        List<String> pinned = publicKeys(old, toOld);
+        assertThat(publicKeys(fresh, toFresh)).doesNotContainAnyElementsOf(pinned);
+
+        new Commands(second).run(0, "backup", "--only", "frangipani", later);
+        new Commands(data).run(0, "restore", later);
+        try (Socket socket = connect(old)) {
+          assertThat(publicKeys(old, socket)).as("of the older cluster").isEqualTo(pinned);
+        }
+
+        new Commands(second).run(0, "restore", first);
+        try (Socket socket = connect(fresh)) {
+          assertThat(publicKeys(fresh, socket)).as("of the newer cluster").isEqualTo(pinned);
+        }
+        assertThat(fresh.data().resolve("frangipani/ssh_host_key.pub")).hasContent(pinned.get(0));
       } finally {
-        other.stop();
-      }
-      new Commands(data).run(0, "restore", backup);
-      try (Socket socket = connect(node)) {
-        assertThat(publicKeys(node, socket)).isEqualTo(pinned);
+        newer.stop();
       }
     } finally {
-      nodes.stop();
+      older.stop();
     }
   }
 
-  @Test
-  void aRestoreReplacesTheKeysThatANewClusterHasDrawn(@TempDir Path second) throws Exception {
-    String backup = data.resolve("backup").toString();
-    List<String> pinned;
-    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
-    NodesInThisJvm nodes = new NodesInThisJvm(data, 1, AllServices::start);
-    try {
-      nodes.remember();
-      new Commands(data).run(0, "backup", "--only", "frangipani", backup);
-      try (Socket socket = connect(nodes.places().get(0))) {
-        pinned = publicKeys(nodes.places().get(0), socket);
-      }
-    } finally {
-      nodes.stop();
-    }
-    NodesInThisJvm.configure(second, "troupe.node.roles = [store, gfs, frangipani]");
-    nodes = new NodesInThisJvm(second, 1, AllServices::start);
-    Place node = nodes.places().get(0);
-    try (Socket early = connect(node)) {
-      nodes.remember();
-      assertThat(publicKeys(node, early)).doesNotContainAnyElementsOf(pinned);
-      new Commands(second).run(0, "restore", backup);
-      try (Socket socket = connect(node)) {
-        assertThat(publicKeys(node, socket)).isEqualTo(pinned);
-      }
-      assertThat(node.data().resolve("frangipani/ssh_host_key.pub")).hasContent(pinned.get(0));
-    } finally {
-      nodes.stop();
-    }
+  private static NodesInThisJvm startAlone(Path folder) {
+    NodesInThisJvm.configure(folder, "troupe.node.roles = [store, gfs, frangipani]");
+    NodesInThisJvm nodes = new NodesInThisJvm(folder, 1, AllServices::start);
+    nodes.remember();
+    return nodes;
   }
 
   /** Empty while the node knows of none. */

@@ -3,6 +3,7 @@ package dev.troupe.app.node.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.Main;
+import dev.troupe.app.MainInThisJvm;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodesInThisJvm;
 import io.netty.bootstrap.ServerBootstrap;
@@ -14,12 +15,15 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code troupe zk} and a node whose certificate does not name its host. Each command is a process,
- * because Netty settles once for a JVM whether it checks that name.
+ * {@code troupe zk} and a node whose certificate does not name its host. A command that names an
+ * authority is a process, because it tells Netty, once for a JVM, not to check that name.
  */
 @Tag("slow")
 @Tag("zookeeper")
@@ -95,6 +99,17 @@ class ZkTlsCommandsTest {
     return text;
   }
 
+  private static String zkInThisJvm(int status, String line) {
+    StringWriter said = new StringWriter();
+    PrintWriter both = new PrintWriter(said, true);
+    String[] words =
+        Stream.of(("zk " + line).split(" ", -1))
+            .map(word -> word.replace("~", data.toString()))
+            .toArray(String[]::new);
+    assertThat(MainInThisJvm.run(both, both, words)).as("%s: %s", line, said).isEqualTo(status);
+    return said.toString();
+  }
+
   @Test
   void aCertificateIsAnIdentityForCommandsAndImports() throws Exception {
     Files.writeString(
@@ -116,7 +131,7 @@ class ZkTlsCommandsTest {
     assertThat(zk(1, "ls --cacert ^/other-ca.pem --server " + server))
         .contains(server, "not trusted", "--cacert")
         .hasLineCount(1);
-    assertThat(zk(1, "import --all-persistent " + server + "/a --source-tls --data ~"))
+    assertThat(zkInThisJvm(1, "import --all-persistent " + server + "/a --source-tls --data ~"))
         .contains("not trusted", "--source-cacert");
   }
 
@@ -146,7 +161,9 @@ class ZkTlsCommandsTest {
               .sync()
               .channel();
       assertThat(
-              zk(1, "ls --server 127.0.0.1:" + ((InetSocketAddress) port.localAddress()).getPort()))
+              zkInThisJvm(
+                  1,
+                  "ls --server 127.0.0.1:" + ((InetSocketAddress) port.localAddress()).getPort()))
           .contains("speaks only TLS; give --cacert or --tls");
     } finally {
       loop.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
