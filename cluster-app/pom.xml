@@ -281,7 +281,6 @@
           <systemPropertyVariables>
             <!-- Each new cluster draws SFTP host keys. -->
             <test.sftp.rsa-bits>1024</test.sftp.rsa-bits>
-            <test.one-class-loader>true</test.one-class-loader>
             <!-- Not logback-test.xml, which the commands that tests start would find too. -->
             <logback.configurationFile>cluster-app-test-log.xml</logback.configurationFile>
           </systemPropertyVariables>

@@ -15,7 +15,6 @@ public final class CommandsClassLoader implements BeforeAllCallback, BeforeEachC
   private static final ClassLoader LOADER = ofCommands();
 
   private static ClassLoader ofCommands() {
-    System.clearProperty("test.one-class-loader");
     ActorSystem<Void> command = CommandLane.start("gfs");
     try {
       return command.dynamicAccess().classLoader();

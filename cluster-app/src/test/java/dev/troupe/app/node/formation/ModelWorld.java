@@ -2,6 +2,7 @@ package dev.troupe.app.node.formation;
 
 import dev.troupe.app.node.formation.Sight.Stage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -336,7 +337,7 @@ final class ModelWorld {
     SortedSet<String> others = new TreeSet<>(nodes.keySet());
     others.removeAll(removed);
     others.remove(node.address);
-    return java.util.Collections.unmodifiableSortedSet(others);
+    return Collections.unmodifiableSortedSet(others);
   }
 
   private ModelNode firstHeardBy(ModelNode node) {
