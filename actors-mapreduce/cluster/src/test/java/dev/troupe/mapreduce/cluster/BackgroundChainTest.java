@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobPhase;
@@ -170,7 +171,7 @@ class BackgroundChainTest {
 
   @BeforeAll
   static void start() {
-    cluster = LoneNode.start("troupe.mapreduce { slots = 1, history = 40 }");
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.mapreduce { slots = 1, history = 40 }").with(MapReduceNode::get).start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     await(gfs.writeString("/in", "a b\n"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -68,7 +69,7 @@ class ChainOnNodeTest {
 
   @BeforeAll
   static void start() {
-    cluster = LoneNode.start();
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Context;
@@ -147,7 +148,7 @@ class MapReduceNodeTest {
   @Test
   void builtInJobsAloneSeeNoClassOfTheApplication() {
     try (TroupeCluster cluster =
-        LoneNode.start("troupe.cluster.mapreduce.class-path-jobs = built-in")) {
+        TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.cluster.mapreduce.class-path-jobs = built-in").with(MapReduceNode::get).start()) {
       assertThat(run(cluster, new Processes(), "a\n", Map.of()).error())
           .contains("there is no class " + Processes.class.getName());
     }
@@ -155,7 +156,7 @@ class MapReduceNodeTest {
 
   @Test
   void tasksInTheNodesJvmKeepTheirJobsLimits() {
-    try (TroupeCluster cluster = LoneNode.start()) {
+    try (TroupeCluster cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
       Map<String, String> strict = Map.of("job.attempts", "1", "job.silence-seconds", "1");
       assertThat(run(cluster, new Processes(), "hang\n", strict).error())
           .contains("no progress for 1 s", "Processes.map");
@@ -173,7 +174,7 @@ class MapReduceNodeTest {
 
   @Test
   void jobsThatCannotRunSayWhy() {
-    try (TroupeCluster cluster = LoneNode.start()) {
+    try (TroupeCluster cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
       MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
       assertThatThrownBy(() -> await(jobs.submit(job -> job.reducers(1), "/in", "/out")))
           .hasCauseInstanceOf(InvalidJobException.class);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
@@ -57,7 +58,7 @@ class SparkFolderTest {
 
   @BeforeAll
   static void writeTheFolder() throws IOException {
-    cluster = LoneNode.start("troupe.gfs.chunk-size = 2 MiB, troupe.mapreduce.slots = 2");
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.gfs.chunk-size = 2 MiB, troupe.mapreduce.slots = 2").with(MapReduceNode::get).start();
     gfs = cluster.on("n1", GfsNode::get).client();
     jobs = cluster.on("n1", MapReduceNode::get);
     ActorSystem<?> system = cluster.system("n1");

@@ -4,6 +4,7 @@ import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.streaming.StreamingJob;
@@ -27,9 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamingTest {
 
   private static TroupeCluster oneNode(String config) {
-    return LoneNode.start(
+    return TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config(
         "troupe.mapreduce.task { log-limit = 100KiB, keep-warm = 0 }, troupe.cluster.mapreduce."
-            + config);
+            + config).with(MapReduceNode::get).start();
   }
 
   private static JobStatus run(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
@@ -74,7 +75,7 @@ class UpkeepTest {
 
   @BeforeAll
   static void start() {
-    cluster = LoneNode.start();
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start();
     jobs = cluster.on("n1", MapReduceNode::get);
     files = cluster.on("n1", system -> new GfsJobFiles(GfsNode.get(system).client(), system));
     tables = new Tables(files);

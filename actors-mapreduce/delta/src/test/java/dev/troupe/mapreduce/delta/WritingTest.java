@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobBuilder;
@@ -60,7 +61,7 @@ class WritingTest {
 
   @BeforeAll
   static void start() {
-    cluster = LoneNode.start();
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start();
     files = cluster.on("n1", system -> new GfsJobFiles(GfsNode.get(system).client(), system));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
@@ -115,7 +116,7 @@ class WriteModesTest {
 
   @BeforeAll
   static void start() {
-    cluster = LoneNode.start();
+    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));

@@ -1,12 +1,10 @@
-package dev.troupe.mapreduce.cluster;
+package dev.troupe.testing;
 
-import dev.troupe.cluster.testkit.TroupeCluster;
+/** A cluster of one node that runs jobs and never fails. */
+public final class LoneNode {
 
-/**
- * A cluster of one node that never fails: it replicates nothing, and repeats and gossips little.
- */
-final class LoneNode {
-  private static final String SETTINGS =
+  /** It replicates nothing, and repeats and gossips little. */
+  public static final String SETTINGS =
       """
       troupe.masters { journal-plugin = troupe.journal, snapshot-plugin = troupe.snapshot-store }
       troupe.journal.segment-bytes = 8 MiB
@@ -22,17 +20,4 @@ final class LoneNode {
       """;
 
   private LoneNode() {}
-
-  /** Starts n1, with these settings in front of its usual ones. */
-  static TroupeCluster start(String settings) {
-    return TroupeCluster.ofVoters(1)
-        .config(SETTINGS)
-        .config(settings)
-        .with(MapReduceNode::get)
-        .start();
-  }
-
-  static TroupeCluster start() {
-    return start("");
-  }
 }
