@@ -99,6 +99,15 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Without the better compiler, the search for a full key's primes can take a minute. -->
+            <test.sftp.rsa-bits>1024</test.sftp.rsa-bits>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- The tests of the mount use TestVolume. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

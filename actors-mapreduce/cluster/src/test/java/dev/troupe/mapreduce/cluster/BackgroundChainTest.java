@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobPhase;
@@ -29,6 +28,7 @@ import dev.troupe.mapreduce.pipeline.Pipeline;
 import dev.troupe.mapreduce.pipeline.join.FilteredJoin;
 import dev.troupe.mapreduce.storage.JobPaths;
 import dev.troupe.testing.Await;
+import dev.troupe.testing.LoneNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -171,7 +171,12 @@ class BackgroundChainTest {
 
   @BeforeAll
   static void start() {
-    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.mapreduce { slots = 1, history = 40 }").with(MapReduceNode::get).start();
+    cluster =
+        TroupeCluster.ofVoters(1)
+            .config(LoneNode.SETTINGS)
+            .config("troupe.mapreduce { slots = 1, history = 40 }")
+            .with(MapReduceNode::get)
+            .start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     await(gfs.writeString("/in", "a b\n"));

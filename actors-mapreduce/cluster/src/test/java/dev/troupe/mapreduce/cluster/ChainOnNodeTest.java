@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -27,6 +26,7 @@ import dev.troupe.mapreduce.leftover.FolderLease;
 import dev.troupe.mapreduce.storage.GfsJobFiles;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.storage.JobPaths;
+import dev.troupe.testing.LoneNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Context;
@@ -18,6 +17,7 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.jobs.Sum;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.testing.LoneNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,7 +148,11 @@ class MapReduceNodeTest {
   @Test
   void builtInJobsAloneSeeNoClassOfTheApplication() {
     try (TroupeCluster cluster =
-        TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.cluster.mapreduce.class-path-jobs = built-in").with(MapReduceNode::get).start()) {
+        TroupeCluster.ofVoters(1)
+            .config(LoneNode.SETTINGS)
+            .config("troupe.cluster.mapreduce.class-path-jobs = built-in")
+            .with(MapReduceNode::get)
+            .start()) {
       assertThat(run(cluster, new Processes(), "a\n", Map.of()).error())
           .contains("there is no class " + Processes.class.getName());
     }
@@ -156,7 +160,8 @@ class MapReduceNodeTest {
 
   @Test
   void tasksInTheNodesJvmKeepTheirJobsLimits() {
-    try (TroupeCluster cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
+    try (TroupeCluster cluster =
+        TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
       Map<String, String> strict = Map.of("job.attempts", "1", "job.silence-seconds", "1");
       assertThat(run(cluster, new Processes(), "hang\n", strict).error())
           .contains("no progress for 1 s", "Processes.map");
@@ -174,7 +179,8 @@ class MapReduceNodeTest {
 
   @Test
   void jobsThatCannotRunSayWhy() {
-    try (TroupeCluster cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
+    try (TroupeCluster cluster =
+        TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).with(MapReduceNode::get).start()) {
       MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
       assertThatThrownBy(() -> await(jobs.submit(job -> job.reducers(1), "/in", "/out")))
           .hasCauseInstanceOf(InvalidJobException.class);

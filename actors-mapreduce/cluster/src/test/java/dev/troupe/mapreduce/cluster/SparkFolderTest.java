@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
@@ -19,6 +18,7 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.testing.LoneNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -58,7 +58,12 @@ class SparkFolderTest {
 
   @BeforeAll
   static void writeTheFolder() throws IOException {
-    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.gfs.chunk-size = 2 MiB, troupe.mapreduce.slots = 2").with(MapReduceNode::get).start();
+    cluster =
+        TroupeCluster.ofVoters(1)
+            .config(LoneNode.SETTINGS)
+            .config("troupe.gfs.chunk-size = 2 MiB, troupe.mapreduce.slots = 2")
+            .with(MapReduceNode::get)
+            .start();
     gfs = cluster.on("n1", GfsNode::get).client();
     jobs = cluster.on("n1", MapReduceNode::get);
     ActorSystem<?> system = cluster.system("n1");

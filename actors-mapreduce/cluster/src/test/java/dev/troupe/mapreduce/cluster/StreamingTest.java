@@ -4,10 +4,10 @@ import static dev.troupe.testing.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.streaming.StreamingJob;
+import dev.troupe.testing.LoneNode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,9 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamingTest {
 
   private static TroupeCluster oneNode(String config) {
-    return TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config(
-        "troupe.mapreduce.task { log-limit = 100KiB, keep-warm = 0 }, troupe.cluster.mapreduce."
-            + config).with(MapReduceNode::get).start();
+    return TroupeCluster.ofVoters(1)
+        .config(LoneNode.SETTINGS)
+        .config(
+            "troupe.mapreduce.task { log-limit = 100KiB, keep-warm = 0 }, troupe.cluster.mapreduce."
+                + config)
+        .with(MapReduceNode::get)
+        .start();
   }
 
   private static JobStatus run(

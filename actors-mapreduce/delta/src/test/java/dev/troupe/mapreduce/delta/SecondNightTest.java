@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
@@ -25,6 +24,7 @@ import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.Convert;
 import dev.troupe.mapreduce.task.table.FolderColumns;
 import dev.troupe.mapreduce.task.table.PlainText;
+import dev.troupe.testing.LoneNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,12 @@ class SecondNightTest {
 
   @BeforeAll
   static void start() {
-    cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.mapreduce.history = 6").with(MapReduceNode::get).start();
+    cluster =
+        TroupeCluster.ofVoters(1)
+            .config(LoneNode.SETTINGS)
+            .config("troupe.mapreduce.history = 6")
+            .with(MapReduceNode::get)
+            .start();
     jobs = cluster.on("n1", MapReduceNode::get);
     gfs = cluster.on("n1", GfsNode::get).client();
     files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
@@ -31,6 +30,7 @@ import dev.troupe.mapreduce.upkeep.TableChange;
 import dev.troupe.mapreduce.upkeep.TableChange.Result;
 import dev.troupe.mapreduce.upkeep.TableLog;
 import dev.troupe.mapreduce.upkeep.Tables;
+import dev.troupe.testing.LoneNode;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

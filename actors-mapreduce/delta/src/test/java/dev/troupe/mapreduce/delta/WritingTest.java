@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobBuilder;
@@ -31,6 +30,7 @@ import dev.troupe.mapreduce.task.logged.LoggedInput;
 import dev.troupe.mapreduce.task.table.Column;
 import dev.troupe.mapreduce.task.table.ColumnNames;
 import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.testing.LoneNode;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
@@ -24,6 +23,7 @@ import dev.troupe.mapreduce.storage.GfsJobFiles;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.filter.RowFilter.Term;
+import dev.troupe.testing.LoneNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,12 @@ class TablesOnNodeTest {
                 .foldersBy("day");
     Path expected = local.run(job, List.of(avro, parquet));
 
-    try (TroupeCluster cluster = TroupeCluster.ofVoters(1).config(LoneNode.SETTINGS).config("troupe.gfs.chunk-size = 2 KiB").with(MapReduceNode::get).start()) {
+    try (TroupeCluster cluster =
+        TroupeCluster.ofVoters(1)
+            .config(LoneNode.SETTINGS)
+            .config("troupe.gfs.chunk-size = 2 KiB")
+            .with(MapReduceNode::get)
+            .start()) {
       Gfs gfs = cluster.on("n1", GfsNode::get).client();
       JobFiles files = cluster.on("n1", system -> new GfsJobFiles(gfs, system));
       MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
-import dev.troupe.testing.LoneNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobStatus;
@@ -28,6 +27,7 @@ import dev.troupe.mapreduce.pipeline.Table;
 import dev.troupe.mapreduce.storage.GfsJobFiles;
 import dev.troupe.mapreduce.storage.JobFiles;
 import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.testing.LoneNode;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
