@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A node's part of the store, and the way into it: it takes the calls that a group with a {@link
+ * A node's part of the store, and the way into it: it takes the calls that a group with a {@code
  * KvStateMachine} takes. Until a second group joins, they go straight to the first. Any thread may
  * call.
  */

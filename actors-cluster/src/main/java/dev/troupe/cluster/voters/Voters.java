@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * the names of {@link dev.troupe.cluster.ClusterNode#name}.
  *
  * <p>A stage fails with an {@link IllegalStateException} if the change is refused, and after its
- * limit with a {@link TimeoutException} that says what it waited for. The change may then have
+ * limit with a {@code TimeoutException} that says what it waited for. The change may then have
  * reached some groups, which all go on serving. Repeat the call to finish it.
  */
 public final class Voters {

@@ -214,7 +214,7 @@ public final class RealCluster implements AutoCloseable {
    * until {@link #heal}, which lets what waits pass at once.
    *
    * @throws IllegalStateException if the cluster was built without {@link Builder#relayed}
-   * @throws IllegalArgumentException if the times are not 0 <= min <= max
+   * @throws IllegalArgumentException unless {@code 0 <= min <= max}
    */
   public void delay(String from, String to, Duration min, Duration max) {
     link(from, to).delay(min, max);

@@ -16,7 +16,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> ranges, int leaderless) {
 
-  /** A {@link GroupClient} that is this, too, makes its Redis port part of a cluster. */
+  /** A {@code GroupClient} that is this, too, makes its Redis port part of a cluster. */
   public interface Source {
     /** Empty while the store is one group. Must be quick, and must not block. */
     Optional<SlotMap> slotMap();

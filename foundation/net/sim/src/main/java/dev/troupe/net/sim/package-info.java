@@ -1,2 +1,2 @@
-/** What {@link dev.troupe.net} offers, on the nodes of a simulation. */
+/** What {@code dev.troupe.net} offers, on the nodes of a simulation. */
 package dev.troupe.net.sim;
