@@ -1,2 +1,2 @@
-/** What {@code dev.troupe.net} offers, on the nodes of a simulation. */
+/** Offers the data connections of {@code dev.troupe.net} on the nodes of a simulation. */
 package dev.troupe.net.sim;
